@@ -20,7 +20,42 @@ func (b *Baseline) compareErrors(log *reports.Log) *reports.BaselineComparison {
 	if b == nil || log.Stop != nil || log.Header.Target.Doubt != "" || log.End.Doubt != "" {
 		return nil
 	}
-	return &reports.BaselineComparison{Differences: b.file.NewErrors(errorsOf(log), log.Header.Tool)}
+
+	leftOut := b.checksWithoutComparison(log)
+	return &reports.BaselineComparison{Differences: b.file.NewErrors(errorsOf(log), log.Header.Tool, leftOut)}
+}
+
+// checksWithoutComparison returns the checks whose errors say nothing about a change. Those have not run, or their scenario shows a
+// known failure that the baseline lacks, to which the errors can belong.
+func (b *Baseline) checksWithoutComparison(log *reports.Log) map[string]bool {
+	verdicts := verdictsIn(log)
+	checks := checksForErrors(log)
+
+	leftOut := map[string]bool{}
+	for _, c := range log.Plan.Checks {
+		isListed := slices.ContainsFunc(log.Expectations, func(e reports.Expectation) bool { return e.Covers(c.ID) })
+		switch verdict := verdicts[c.ID]; {
+		case !hasRun(verdict):
+			leftOut[c.ID] = true
+		case isListed && verdict != reports.Pass && !b.file.Verdicts[c.ID].IsFailure():
+			for _, scenario := range c.Reads {
+				leftOut[checks[scenario]] = true
+			}
+		}
+	}
+	return leftOut
+}
+
+func verdictsIn(log *reports.Log) map[string]reports.Verdict {
+	verdicts := map[string]reports.Verdict{}
+	for _, r := range log.Results {
+		verdicts[r.Check] = r.Verdict
+	}
+	return verdicts
+}
+
+func hasRun(v reports.Verdict) bool {
+	return v != reports.NotRun && v != reports.Inapplicable && v != reports.Unsupported
 }
 
 // errorsOf returns the errors of the server in all recordings of a run, and never nil. It leaves out the scenarios that may stop or
@@ -38,37 +73,28 @@ func errorsOf(log *reports.Log) []baseline.Error {
 		switch id := scenario.ID; {
 		case scenario.Area == sweep.Area:
 			all = append(all, sweep.ErrorsIn(events[id])...)
-		case scenario.Class == string(engine.Shared) && !cluster.HasScenario(id) && checks[id] != "":
+		case !engine.Class(scenario.Class).ChangesWholeTarget() && !cluster.HasScenario(id) && checks[id] != "":
 			all = append(all, errorsOfScenario(id, checks[id], exchangesIn(events[id]))...)
 		}
 	}
 	return all
 }
 
-// checksForErrors returns a check that has run for each scenario. A scenario that shows a known failure has none, because its errors
-// can belong to that failure.
+// checksForErrors returns a check that has run for each scenario. The errors of the sweep name their own checks.
 func checksForErrors(log *reports.Log) map[string]string {
-	verdicts := map[string]reports.Verdict{}
-	for _, r := range log.Results {
-		verdicts[r.Check] = r.Verdict
-	}
-
+	verdicts := verdictsIn(log)
 	checks := map[string]string{}
 	for _, c := range log.Plan.Checks {
-		verdict := verdicts[c.ID]
-		if verdict == reports.NotRun || verdict == reports.Inapplicable {
-			continue
-		}
-
-		isListed := slices.ContainsFunc(log.Expectations, func(e reports.Expectation) bool { return e.Covers(c.ID) })
 		for _, scenario := range c.Reads {
-			_, isTaken := checks[scenario]
-			switch {
-			case isListed && verdict != reports.Pass && verdict != reports.Unsupported:
-				checks[scenario] = ""
-			case !isTaken && verdict != reports.Unsupported:
+			if checks[scenario] == "" && hasRun(verdicts[c.ID]) {
 				checks[scenario] = c.ID
 			}
+		}
+	}
+
+	for _, scenario := range log.Plan.Timelines {
+		if scenario.Area == sweep.Area {
+			delete(checks, scenario.ID)
 		}
 	}
 	return checks

@@ -64,33 +64,36 @@ func (b *evaluation) diagnose(c Check, result reports.Result) reports.Result {
 		return result
 	}
 	f := Failure{Result: result, History: b.history(c), Neighbours: b.neighbours(c), survey: b.survey}
-	var later []Asserted
+	var own []Asserted
 	if result.Verdict == reports.Fail {
 		f.Reads = readsOf(c, b.history(c))
-		own := assertionsOf(c, b.history(c))
+		own = assertionsOf(c, b.history(c))
 		if i := slices.IndexFunc(own, func(a Asserted) bool { return a.code != "" }); i >= 0 {
 			f.Assertion = own[i]
-			later = own[i+1:]
 		}
 	}
 	diagnosis, found := c.Diagnose(f)
 	if !found {
-		return b.withLaterFailures(result, later)
+		return b.withLaterFailures(c, result, own)
 	}
 	result.Deviation = &diagnosis.Deviation
 	if diagnosis.Kind.IsCause() {
 		others := slices.DeleteFunc(slices.Clone(result.Evidence), func(e reports.EventRef) bool { return e == diagnosis.Event })
 		result.Evidence = append([]reports.EventRef{diagnosis.Event}, others...)
 	}
-	return b.withLaterFailures(result, later)
+	return b.withLaterFailures(c, result, own)
 }
 
-// withLaterFailures adds a symptom for the assertions that fail after the first, so that its excuse does not hide them. It leaves out
-// failures that depend on time, because only the first failure is tested for a slow machine.
-func (b *evaluation) withLaterFailures(result reports.Result, later []Asserted) reports.Result {
-	for _, a := range later {
-		s := reports.Symptom{Code: a.code, Case: "later-assertion"}
-		if a.code != "" && !b.trust.timed(a.code) && !slices.Contains(result.Symptoms, s) {
+// withLaterFailures adds a symptom for the assertions that fail after the first, so that its excuse does not hide them.
+func (b *evaluation) withLaterFailures(c Check, result reports.Result, own []Asserted) reports.Result {
+	first := slices.IndexFunc(own, func(a Asserted) bool { return a.code != "" })
+	for i, a := range own {
+		if i == first || a.code == "" {
+			continue
+		}
+
+		s := reports.Symptom{Code: a.code, Case: "later-assertion", IsUnproven: b.isDueToSlowness(c, i, a.code)}
+		if !slices.Contains(result.Symptoms, s) {
 			result.Symptoms = append(result.Observed(), s)
 		}
 	}

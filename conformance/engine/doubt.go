@@ -108,6 +108,29 @@ func (b *evaluation) checkSlowness(c Check, failed reports.Result) reports.Resul
 	return slowServer(failed, slow)
 }
 
+// isDueToSlowness reports whether a slow machine would make the check inconclusive if only the assertion with an index had failed.
+func (b *evaluation) isDueToSlowness(c Check, assertion int, code string) bool {
+	isTimed := b.trust.timed(code)
+	if isTimed && b.worstLateness(c).Worst > b.trust.bound() {
+		return true
+	}
+
+	h := b.history(c)
+	if took := waited(b.slowest(c.Scenarios)); took > b.trust.bound() && !c.WithFaults {
+		h.tolerance = took
+	}
+	isRepeated := slices.ContainsFunc(c.Scenarios, func(id string) bool { return id != firstRecording(id) })
+	if isTimed && isRepeated && b.unsteady(c) {
+		h.tolerance = max(h.tolerance, backgroundDelay)
+	}
+	if h.tolerance == 0 {
+		return false
+	}
+
+	again := assertionsOf(c, h)
+	return assertion >= len(again) || again[assertion].code == ""
+}
+
 // timedOutOnSlowServer reports whether one request of the scenarios timed out and another was answered only after seconds. The missing
 // answer may then be late too. It also returns the slow exchange. It is false for a server whose other answers are quick or missing.
 func (b *evaluation) timedOutOnSlowServer(c Check) (answered reports.Event, isTimeout bool) {

@@ -260,12 +260,35 @@ func BenchmarkEvaluate(b *testing.B) {
 
 func TestTheFirstFailedAssertionHidesNoLaterFailure(t *testing.T) {
 	c := checking(func(g gomega.Gomega, h engine.History) {
-		for _, message := range []string{"text: other", "too-late: after 21 s", "gone: it left"} {
-			g.Expect(h).To(coded{message, false})
+		g.Expect(h).To(coded{"text: other", false})
+		g.Expect(h).To(coded{"never: it is absent", false})
+		if h.Tolerance() == 0 {
+			g.Expect(h).To(coded{"too-late: after 21 s", false})
+		} else {
+			g.Expect(h).To(coded{})
 		}
 	})
 	c.Diagnose = func(engine.Failure) (engine.Diagnosis, bool) { return engine.Diagnosis{}, false }
+	known := reports.Expecting(c.ID, []reports.Symptom{{Code: "text"}})
 
-	got := engine.Evaluate([]engine.Check{c}, oneScenario(), engine.LatenessPolicy{TimedReasons: []string{"too-late"}})[0]
-	gomega.NewWithT(t).Expect(got.Observed()).To(gomega.Equal([]reports.Symptom{{Code: "text"}, {Code: "gone", Case: "later-assertion"}}))
+	for name, test := range map[string]struct {
+		answer, lateness time.Duration
+		unexcused        int
+	}{
+		"a quick run":    {unexcused: 2},
+		"a slow answer":  {answer: 2 * time.Second, unexcused: 1},
+		"a late machine": {lateness: 2 * time.Second},
+	} {
+		log := oneScenario()
+		log.Events[2].Kind = reports.KindRequest
+		log.Events[2].Received += test.answer
+		log.Lateness = []reports.Lateness{{To: test.lateness, Worst: test.lateness}}
+
+		got := engine.Evaluate([]engine.Check{c}, log, engine.LatenessPolicy{TimedReasons: []string{"too-late", "never"}})[0]
+
+		unexcused := reports.Unexcused(reports.CheckResult{ID: c.ID, Verdict: got.Verdict, Symptoms: got.Symptoms}, known)
+		if len(got.Symptoms) != 3 || len(unexcused) != test.unexcused {
+			t.Errorf("%s: expected %d of 3 symptoms to be new, found %v of %v", name, test.unexcused, unexcused, got.Symptoms)
+		}
+	}
 }

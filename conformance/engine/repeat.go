@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -28,7 +29,8 @@ func (r *run[E]) noteStall(s stall) {
 
 // repeat records the scenarios once more whose results prove nothing. The checks with such results then read the new recording.
 func (r *run[E]) repeat(ctx context.Context) {
-	shared, alone := r.scenariosToRepeat()
+	dropped := r.scenarioWithDroppedConnection()
+	shared, alone := r.scenariosToRepeat(dropped)
 	lanes := 1
 	for lanes < len(shared) && phaseLength(shared, lanes) > max(repetitionTime, shared[0].Duration) {
 		lanes++
@@ -37,20 +39,20 @@ func (r *run[E]) repeat(ctx context.Context) {
 	if budget := r.Plan.options.Budget; needed == 0 || ctx.Err() != nil || budget > 0 && time.Since(r.start)+needed > budget {
 		return
 	}
-	r.write(repetitionNote(slices.Concat(shared, alone), lanes, r.Plan.options))
+	r.write(repetitionNote(slices.Concat(shared, alone), lanes, r.Plan.options, dropped))
 	r.runPhase(ctx, shared, lanes)
 	r.runPhase(ctx, alone, 1)
 }
 
 // scenariosToRepeat returns them with the ids of their second recordings, the longest first.
-func (r *run[E]) scenariosToRepeat() (shared, alone []Scenario[E]) {
+func (r *run[E]) scenariosToRepeat(dropped string) (shared, alone []Scenario[E]) {
 	scenarios := slices.Concat(r.Plan.phases...)
 	if !slices.ContainsFunc(scenarios, func(t Scenario[E]) bool { return t.Repeatable }) {
 		return nil, nil
 	}
 	doubtful := r.doubtfulScenarios()
 	for _, t := range scenarios {
-		if !t.Repeatable || !doubtful[t.ID] {
+		if !t.Repeatable || (!doubtful[t.ID] && t.ID != dropped) {
 			continue
 		}
 		t.ID += secondRecording
@@ -61,6 +63,53 @@ func (r *run[E]) scenariosToRepeat() (shared, alone []Scenario[E]) {
 		}
 	}
 	return shared, alone
+}
+
+// scenarioWithDroppedConnection returns the scenario that has lost an answer and fails a check which the baseline has passed.
+// It returns "" unless there is exactly one such scenario, because only a single dropped connection is no change.
+func (r *run[E]) scenarioWithDroppedConnection() string {
+	r.mu.Lock()
+	log := r.log
+	r.mu.Unlock()
+	if log.Header.Baseline == nil {
+		return ""
+	}
+
+	b := r.evaluationOf(&log)
+	var dropped []string
+	for _, t := range slices.Concat(r.Plan.phases...) {
+		isNewFailure := func(c Check) bool {
+			hasPassed := log.Header.Baseline.Verdicts[c.ID] == reports.Pass
+			return hasPassed && !c.WithFaults && slices.Contains(c.Scenarios, t.ID) && b.evaluate(c).Verdict.IsFailure()
+		}
+		if t.Repeatable && b.hasLostOneConnection(t.ID) && slices.ContainsFunc(r.Plan.Checks(), isNewFailure) {
+			dropped = append(dropped, t.ID)
+		}
+	}
+
+	if len(dropped) != 1 {
+		return ""
+	}
+	return dropped[0]
+}
+
+// hasLostOneConnection reports whether a scenario lacks answers that one dropped connection explains: a single answer over HTTP, or any
+// answers over gRPC, where many requests share a connection.
+func (b *evaluation) hasLostOneConnection(scenario string) bool {
+	var overHTTP, overGRPC int
+	for e := range b.exchanges([]string{scenario}) {
+		var exchange struct{ Method, Err string }
+		_ = json.Unmarshal(e.Data, &exchange) // other data has no error
+
+		switch {
+		case exchange.Err == "":
+		case exchange.Method != "":
+			overHTTP++
+		default:
+			overGRPC = 1
+		}
+	}
+	return overHTTP+overGRPC == 1
 }
 
 // doubtfulScenarios returns those of inconclusive checks, and of checks that failed unexpectedly while something was slow or
@@ -132,7 +181,7 @@ func (b *evaluation) stalled(scenario string, stalls []stall) bool {
 	})
 }
 
-func repetitionNote[E any](scenarios []Scenario[E], lanes int, o Options) reports.Statement {
+func repetitionNote[E any](scenarios []Scenario[E], lanes int, o Options, dropped string) reports.Statement {
 	count := fmt.Sprintf("%d scenarios were", len(scenarios))
 	how := "alone"
 	if len(scenarios) == 1 {
@@ -150,6 +199,9 @@ func repetitionNote[E any](scenarios []Scenario[E], lanes int, o Options) report
 	}
 	if cause := o.disturbanceOf(writes); cause != "" {
 		why += ", or because " + cause
+	}
+	if slices.Contains(note.Details, dropped) {
+		why += ", or because a connection was dropped"
 	}
 	note.Text = fmt.Sprintf("%s recorded once more, %s, because %s.", count, how, why)
 	return note

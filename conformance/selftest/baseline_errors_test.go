@@ -1,8 +1,10 @@
 package selftest
 
 import (
+	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
@@ -67,5 +69,38 @@ func TestARouteThatFailsNowAndThenFailsItsBaseline(t *testing.T) {
 				t.Errorf("%s: found the exit code %d after %d failures", route.operation, run.Exit, failures)
 			}
 		}
+	}
+}
+
+func TestARegistrationThatEndsWithOneDroppedConnectionIsNoChange(t *testing.T) {
+	testenv.Repetitive(t)
+	dropping := func(connections int64, o conformance.Options) (run *reports.Run) {
+		withServerOf(t, line, nil, func(t *testing.T, source *embedded.Source) {
+			var dropped atomic.Int64
+			dropAfterAnswer := func(r refserver.Request) (isFailed bool) {
+				isChosen := r.Operation == "InstanceRequest" && strings.Contains(r.Body, `"weight":2.5`)
+				if isChosen && dropped.Add(1) <= connections {
+					time.AfterFunc(time.Millisecond, func() { source.Server().CloseConnection(r.Client) })
+				}
+				return false
+			}
+			source.Server().FailNext(refserver.Always, dropAfterAnswer, refserver.Failure{})
+
+			o.Source = source
+			o.Sweep = true
+			o.Options = engine.Options{Select: []string{"naming.sweep.register.grpc"}}
+			o.Header.Line = line
+			run = reports.Assemble(record(t, o))
+		})
+		return run
+	}
+
+	kept := conformance.NewBaseline()
+	dropping(0, conformance.Options{Keep: kept})
+	kept = writeAndRead(t, kept, t.TempDir())
+
+	expectExit(t, dropping(1, conformance.Options{Baseline: kept}), reports.ExitExpected)
+	if !testing.Short() {
+		expectExit(t, dropping(1000, conformance.Options{Baseline: kept}), reports.ExitFailed)
 	}
 }

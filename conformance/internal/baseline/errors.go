@@ -95,14 +95,15 @@ func (a Attempt) Shows(route, kind string) bool {
 }
 
 // NewErrors returns a difference for each route that has failed repeatedly in a run, at places where it has not failed in the baseline.
-func (f *File) NewErrors(found []Error, tool reports.Tool) (all []reports.Difference) {
+// The errors of the checks in leftOut are neither new nor gone.
+func (f *File) NewErrors(found []Error, tool reports.Tool, leftOut map[string]bool) (all []reports.Difference) {
 	const fewestErrors = 3
 
 	// Some requests always get an error. The baseline knows them only if it has kept its errors, and has sent the same requests.
 	isKnowable := func(e Error) bool {
 		verdict := f.Verdicts[e.Check]
 		hasSameRequests := f.Errors != nil && f.Tool.Version == tool.Version && (verdict == reports.Pass || verdict == reports.Fail)
-		return !e.IsNewPlace && (e.IsIntermittent || hasSameRequests)
+		return !e.IsNewPlace && !leftOut[e.Check] && (e.IsIntermittent || hasSameRequests)
 	}
 
 	before, now := byCause(f.Errors), byCause(found)
@@ -110,7 +111,7 @@ func (f *File) NewErrors(found []Error, tool reports.Tool) (all []reports.Differ
 		added := slices.DeleteFunc(without(now[cause], before[cause]), func(e Error) bool { return !isKnowable(e) })
 
 		// Errors of the baseline that have not come again show that the route fails by chance, at other places in each run.
-		gone := without(before[cause], now[cause])
+		gone := slices.DeleteFunc(without(before[cause], now[cause]), func(e Error) bool { return leftOut[e.Check] })
 		if len(added) >= fewestErrors*(1+len(gone)) {
 			all = append(all, differenceOf(added))
 		}

@@ -31,6 +31,7 @@ func TestWhichErrorsAreNew(t *testing.T) {
 		"new errors beside known ones":  {at("abc", plain), at("abcdef", plain), 1},
 		"another kind":                  {at("a", plain), at("aaa", Error{Kind: LostWrite}), 1},
 		"as flaky as before":            {at("ab", plain), at("cdefg", plain), 0},
+		"a narrower selection":          {at("ab", Error{Check: "unselected"}), at("cde", plain), 1},
 		"much flakier":                  {at("ab", plain), at("cdefghijk", plain), 1},
 		"cases that the baseline lacks": {none, at("abc", Error{IsNewPlace: true}), 0},
 		"a check without a verdict":     {none, at("abc", Error{Check: "new"}), 0},
@@ -38,7 +39,7 @@ func TestWhichErrorsAreNew(t *testing.T) {
 		"release 0.6.0, with answers":   {nil, at("abc", Error{IsIntermittent: true}), 1},
 	} {
 		f := &File{Errors: test.before, Verdicts: map[string]reports.Verdict{"": reports.Pass}}
-		if found := f.NewErrors(test.now, reports.Tool{}); len(found) != test.differences {
+		if found := f.NewErrors(test.now, reports.Tool{}, map[string]bool{"unselected": true}); len(found) != test.differences {
 			t.Errorf("%s: expected %d differences, found %v", name, test.differences, found)
 		}
 	}

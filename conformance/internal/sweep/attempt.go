@@ -62,6 +62,8 @@ type attempt struct {
 	// errorsOf is the case for which errors of the server count, or nil. lastErrors has the kind of the last answer of each route.
 	errorsOf   *testCase
 	lastErrors map[string]string
+	// isRacing is true during a race, whose loser Nacos may fail.
+	isRacing bool
 	// place is the id of the case, or names the shared state.
 	place string
 

@@ -41,12 +41,16 @@ func (a *attempt) noteError(r *description.Route, conn *session.Conn, answer api
 
 // noteCleanupError is noteError for a request of the clean-up.
 func (a *attempt) noteCleanupError(r wire.HTTPRequest, x wire.HTTPExchange) {
+	if a.errorsOf != nil && a.errorsOf.class == racing { // chance has decided what there is to delete
+		return
+	}
+
 	a.noteRequest(failedRequest{route: r.Method + " " + r.Path, kind: baseline.ServerError(api.HTTPAnswer(x))}, x.Received.Sub(x.Sent))
 }
 
 // noteRequest keeps a request whose kind is not empty. Errors of a route in a row count once, because an attempt retries.
 func (a *attempt) noteRequest(r failedRequest, took time.Duration) {
-	if a.errorsOf == nil || !a.keepsAnswers() || took > baseline.SlowError {
+	if a.errorsOf == nil || a.isRacing || !a.keepsAnswers() || took > baseline.SlowError {
 		return
 	}
 
@@ -128,4 +132,10 @@ func hasLostWrite(attempts []attemptResult, isCompared bool) bool {
 		}
 	}
 	return false
+}
+
+// provesLoss reports whether this attempt alone shows a lost write. In a run with a baseline, a write that has ended with its connection
+// only counts among the errors, because one dropped connection is no change.
+func (a *attempt) provesLoss() bool {
+	return a.isLost && (a.Baseline == nil || !a.hasLostConnection())
 }

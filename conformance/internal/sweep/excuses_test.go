@@ -37,7 +37,7 @@ func (m mutant) runAgainst(t *testing.T, old *baseline.File, accepted []reports.
 	s.Answers.Errors = append([]baseline.Error{}, ErrorsIn(log.Events)...)
 	if old != nil {
 		log.Header.Baseline = &reports.Baseline{Verdicts: old.Verdicts, Symptoms: old.Symptoms, Accepted: accepted}
-		log.End.Errors = &reports.BaselineComparison{Differences: old.NewErrors(s.Answers.Errors, reports.Tool{})}
+		log.End.Errors = &reports.BaselineComparison{Differences: old.NewErrors(s.Answers.Errors, reports.Tool{}, nil)}
 	}
 
 	log = engine.EvaluateLog([]engine.Check{check}, log, engine.LatenessPolicy{})

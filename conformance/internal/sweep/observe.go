@@ -239,7 +239,9 @@ func (a *attempt) readOne(ctx context.Context, c *testCase, s step, before basel
 
 // race sends the request and its rival.
 func (a *attempt) race(ctx context.Context, c *testCase) {
-	a.errorsOf = nil // Nacos fails the loser of some races
+	a.isRacing = true
+	defer func() { a.isRacing = false }()
+
 	request := a.prepare(ctx, c.route, c.with, nil)
 	rival := a.prepare(ctx, c.rival.route, c.rival.with, nil)
 	defer a.takeTurn()()

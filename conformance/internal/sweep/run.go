@@ -329,10 +329,11 @@ func (a *attempt) mayHaveExpired(c *testCase) bool {
 // hasLostIdleConnection reports whether the server has closed a connection of a shared state that has lasted for a while. A busy Nacos
 // does that to idle connections, and then forgets their listeners and instances.
 func (a *attempt) hasLostIdleConnection() bool {
-	if time.Since(a.began) < instanceLife {
-		return false
-	}
+	return time.Since(a.began) >= instanceLife && a.hasLostConnection()
+}
 
+// hasLostConnection reports whether a connection has ended, and with it the data that belongs to the connection.
+func (a *attempt) hasLostConnection() bool {
 	for _, conn := range a.connections {
 		if isClosed(conn) {
 			return true

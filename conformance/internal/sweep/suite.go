@@ -273,7 +273,7 @@ func (a *attempt) writeEvents(c *testCase, rec *engine.Recorder) {
 		observed.Wording.Text = ""
 	}
 	rec.Fact(c.check(), attemptEvent{
-		Case: c.name, Observed: observed, IsSlow: a.isSlow, IsLost: a.isLost, Requests: len(a.exchanges),
+		Case: c.name, Observed: observed, IsSlow: a.isSlow, IsLost: a.provesLoss(), Requests: len(a.exchanges),
 		HasBaseline: a.Baseline != nil && c.hasWholeAnswers(), IsCompared: isCompared, HasChanged: isCompared && a.differs(c),
 	})
 }
