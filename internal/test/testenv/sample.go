@@ -5,6 +5,7 @@ import (
 	"hash/fnv"
 	"math/rand/v2"
 	"os"
+	"slices"
 	"testing"
 )
 
@@ -18,6 +19,23 @@ func Sample(t testing.TB) *rand.Rand {
 	seed := cmp.Or(os.Getenv(SampleSeed), "1")
 	t.Logf("the sample is that of %s=%s", SampleSeed, seed)
 	return randomFor(seed)
+}
+
+// Some returns a sample of the rows of a large table in their order, or all rows without -short. See Sample for the seed.
+func Some[T any](t testing.TB, rows []T, size int) []T {
+	t.Helper()
+	if !testing.Short() || len(rows) <= size {
+		return rows
+	}
+
+	chosen := Sample(t).Perm(len(rows))[:size]
+	slices.Sort(chosen)
+
+	var some []T
+	for _, i := range chosen {
+		some = append(some, rows[i])
+	}
+	return some
 }
 
 // FixedSample is Sample for a table that is not known to pass as a whole. Every commit gets the same sample.
