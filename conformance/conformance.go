@@ -98,15 +98,15 @@ var withoutRules = sync.OnceValue(func() []Suite {
 
 // groupByArea moves checks to the suite of their requirement. They can read scenarios of other suites.
 func groupByArea(suites []Suite) {
-	var checks []engine.Check
+	origins := slices.Clone(suites)
 	for i := range suites {
-		checks = append(checks, suites[i].Checks...)
-		suites[i].Checks = nil
-	}
-	for _, check := range checks {
-		for i, suite := range suites {
-			if strings.HasPrefix(check.ID, checkid.Prefix(suite.Area)) {
-				suites[i].Checks = append(suites[i].Checks, check)
+		prefix := checkid.Prefix(suites[i].Area)
+		suites[i].Checks = make([]engine.Check, 0, len(origins[i].Checks))
+		for _, origin := range origins {
+			for j := range origin.Checks {
+				if strings.HasPrefix(origin.Checks[j].ID, prefix) {
+					suites[i].Checks = append(suites[i].Checks, origin.Checks[j])
+				}
 			}
 		}
 	}

@@ -34,6 +34,9 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 		options.Answers = baseline.New()
 	}
 
+	// A stored report says of each check whether it applies, and only the cases show that.
+	options.IsUnselected = o.Sink == nil && options.Answers == nil && !sweep.MayBeSelected(o.Select)
+
 	maps.Copy(options.Forbidden, d.risks.forbidden(o))
 	if d.overload != nil {
 		options.Forbidden[string(harm.ManyServices)] = d.overload.Reason()

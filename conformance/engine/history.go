@@ -208,9 +208,21 @@ func (h History) First() (reports.Event, bool) {
 	return h.events[0], true
 }
 
+// where copies no events if the kept events follow each other, as they mostly do.
 func (h History) where(keep func(reports.Event) bool) History {
-	var kept []reports.Event
-	for _, e := range h.events {
+	first := slices.IndexFunc(h.events, keep)
+	if first < 0 {
+		h.events = nil
+		return h
+	}
+
+	end := first + 1
+	for end < len(h.events) && keep(h.events[end]) {
+		end++
+	}
+
+	kept := slices.Clip(h.events[first:end])
+	for _, e := range h.events[end:] {
 		if keep(e) {
 			kept = append(kept, e)
 		}

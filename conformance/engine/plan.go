@@ -46,12 +46,16 @@ func NewPlan[E any](suites []Suite[E], o Options) (*Plan[E], error) {
 	}
 	p := &Plan[E]{options: o, areas: map[string]string{}}
 	timelines := map[string]Scenario[E]{}
+	count := 0
 	for _, suite := range suites {
+		count += len(suite.Checks)
 		for _, t := range suite.Scenarios {
 			timelines[t.ID] = t
 			p.areas[t.ID] = suite.Area
 		}
 	}
+
+	p.checks = make([]plannedCheck, 0, count)
 	for _, suite := range suites {
 		for _, c := range suite.Checks {
 			p.checks = append(p.checks, plannedCheck{Check: c, area: suite.Area, labels: labels(suite.Area, c, timelines)})

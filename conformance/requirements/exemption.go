@@ -1,16 +1,13 @@
 package requirements
 
 import (
-	"bytes"
 	"errors"
-	"fmt"
 	"io/fs"
 	"regexp"
 	"slices"
 
-	"github.com/goccy/go-yaml"
-
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 )
 
 // Exemptions say which differences are no findings in the generated tests. They belong to a Defect or to a Tolerance.
@@ -72,18 +69,13 @@ const divergencesFile = "divergences.yaml"
 
 // readDivergences returns the tolerances of that file. Its other keys are for the replay of recordings.
 func readDivergences(from fs.FS) ([]Tolerance, error) {
-	content, err := fs.ReadFile(from, divergencesFile)
-	if err != nil {
-		return nil, fmt.Errorf("read the catalogue: %w", err)
-	}
-
 	var file struct {
 		Tolerated   []Tolerance `yaml:"tolerated"`
 		Uncompared  any         `yaml:"uncompared"`
 		Divergences any         `yaml:"divergences"`
 	}
-	if err := yaml.NewDecoder(bytes.NewReader(content), yaml.DisallowUnknownField()).Decode(&file); err != nil {
-		return nil, fmt.Errorf("%s: %w", divergencesFile, err)
+	if err := yamlfile.ReadEmbedded(from, divergencesFile, &file); err != nil {
+		return nil, err
 	}
 
 	p := &problems{where: divergencesFile}

@@ -1,21 +1,19 @@
 package requirements
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/goccy/go-yaml"
+	"unicode"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/checkid"
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 )
 
 // areaFile is the YAML file of an area.
@@ -122,13 +120,9 @@ func (p *problems) add(format string, args ...any) {
 }
 
 func readArea(from fs.FS, name string) (Area, error) {
-	b, err := fs.ReadFile(from, name)
-	if err != nil {
-		return Area{}, fmt.Errorf("read the catalogue: %w", err)
-	}
 	var f areaFile
-	if err := yaml.NewDecoder(bytes.NewReader(b), yaml.DisallowUnknownField()).Decode(&f); err != nil {
-		return Area{}, fmt.Errorf("%s: %w", name, err)
+	if err := yamlfile.ReadEmbedded(from, name, &f); err != nil {
+		return Area{}, err
 	}
 	p := &problems{where: name}
 	if want := strings.TrimSuffix(path.Base(name), ".yaml"); f.Area != want {
@@ -229,11 +223,12 @@ func (e entry) requirement(named windows, p *problems) Requirement {
 	return r
 }
 
-var levels = regexp.MustCompile(`\b(must|should|may)\b`)
+var levels = []string{"must", "should", "may"}
 
 // levelOf returns the level for the verb of a description, empty if it has no verb or different verbs.
 func levelOf(description string) string {
-	verbs := levels.FindAllString(description, -1)
+	words := strings.FieldsFunc(description, func(r rune) bool { return !unicode.IsLetter(r) })
+	verbs := slices.DeleteFunc(words, func(word string) bool { return !slices.Contains(levels, word) })
 	slices.Sort(verbs)
 	if verbs = slices.Compact(verbs); len(verbs) != 1 {
 		return ""

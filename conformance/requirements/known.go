@@ -78,7 +78,8 @@ func (r Requirement) known(d Defect, version string) KnownDefect {
 	successor, isFixed := release.Find(fixed)
 	last, _ := d.lastAffected(successor)
 	// A defect that outlasts the APIs of the checks is in another API too.
-	removed := isFixed && missingAPI(variants, successor) != "" && missingAPI(variants, last) == ""
+	features := featuresOf(variants)
+	removed := isFixed && missingAPI(features, successor) != "" && missingAPI(features, last) == ""
 	return KnownDefect{
 		Defect: d, Requirement: r.ID, Level: r.Level, Tier: r.Tier,
 		Fixed: fixed, Removed: removed, FixUnconfirmed: !removed && d.MayRemainIn(fixed),

@@ -1,7 +1,6 @@
 package requirements
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -9,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/goccy/go-yaml"
+	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 )
 
 // specificationFile lists the rules of the official specification of Nacos, and explains its format.
@@ -34,13 +33,9 @@ type Page struct {
 
 // readSpecification also replaces the citations in the sources of the areas by the whole path of the page.
 func readSpecification(from fs.FS, areas []Area) ([]Page, error) {
-	b, err := fs.ReadFile(from, specificationFile)
-	if err != nil {
-		return nil, fmt.Errorf("read the official rules: %w", err)
-	}
 	var pages []Page
-	if err := yaml.NewDecoder(bytes.NewReader(b), yaml.DisallowUnknownField()).Decode(&pages); err != nil {
-		return nil, fmt.Errorf("%s: %w", specificationFile, err)
+	if err := yamlfile.ReadEmbedded(from, specificationFile, &pages); err != nil {
+		return nil, err
 	}
 	p := &problems{}
 	for i := range pages {

@@ -38,7 +38,7 @@ func TestEveryOfficialRuleHasOneAnswer(t *testing.T) {
 		{"two answers", "[1b]", "[1b, 1a]", "specification.yaml: naming: §1a: expected exactly one of: requirements that cite it, noSuite, excluded; found 2"},
 		{"answer without rule", "[1b]", "[1b, 4]", "specification.yaml: naming: expected only sections of its rules, found §4"},
 		{"area that has a suite", "health:", "x:", `specification.yaml: naming: noSuite: expected areas that do not exist yet, found "x"`},
-		{"unknown key", "noSuite:", "suite:", `unknown field "suite"`},
+		{"unknown key", "noSuite:", "suite:", "field suite not found"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			changedArea, changed := strings.Replace(area, test.from, test.to, 1), strings.Replace(valid, test.from, test.to, 1)

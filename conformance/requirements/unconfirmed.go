@@ -14,6 +14,10 @@ import (
 // markUnconfirmed marks the values that no recorded release has.
 func markUnconfirmed(values map[string]Value) {
 	for _, r := range releases {
+		if r.Recorded {
+			continue
+		}
+
 		value, exists := values[r.Version]
 		if exists && !reflect.DeepEqual(value, values[r.LastRecorded().Version]) {
 			value.Unconfirmed = true

@@ -25,18 +25,19 @@ func (e entry) values(variants []string, named windows, p *problems) map[string]
 	}
 	checkLines(e.Lines, "lines", p)
 	e.checkInCluster(variants, named, p)
-	all := map[string]Value{}
+	all := make(map[string]Value, len(releases))
+	features := featuresOf(variants)
+	var single Value
 	unchecked := found
 	reported := false
 	for _, r := range releases {
-		missing := missingAPI(variants, r)
-		name := nameOf(r)
+		missing := missingAPI(features, r)
 		if entry, given := beginningAt(e.Lines, r); given {
 			if missing != "" {
-				p.add("line %s: expected no value, because %s is not served by default, found one", name, missing)
+				p.add("line %s: expected no value, because %s is not served by default, found one", nameOf(r), missing)
 			}
 			if reflect.DeepEqual(entry, current) {
-				p.add("line %s: expected a value only where it differs from the line before, found the same", name)
+				p.add("line %s: expected a value only where it differs from the line before, found the same", nameOf(r))
 			}
 			current = entry
 			found = true
@@ -47,13 +48,16 @@ func (e entry) values(variants []string, named windows, p *problems) map[string]
 			all[r.Version] = Value{NotApplicable: missing + " is not served by default", LacksAPI: true}
 			continue
 		case !found && !reported:
-			p.add("line %s: expected a value or the reason for having none (notApplicable, notTested), found nothing", name)
+			p.add("line %s: expected a value or the reason for having none (notApplicable, notTested), found nothing", nameOf(r))
 			reported = true
 		case unchecked:
 			current.check(r, variants, named, p)
 			unchecked = false
+			single = current.on(r, e.ID, named)
+		case named[current.Window] != nil: // only a named window changes between two entries
+			single = current.on(r, e.ID, named)
 		}
-		value := current.on(r, e.ID, named)
+		value := single
 		value.InCluster = e.valueInCluster(r, value, named)
 		all[r.Version] = value
 	}
@@ -108,20 +112,31 @@ func (l lineEntry) on(r release.Release, id string, named windows) Value {
 
 // at returns the value of a release, from the last entry up to it.
 func at[T any](entries map[string]T, r release.Release) (value T, found bool) {
-	if len(entries) == 0 {
-		return value, false // the usual case, in which the search is longest
-	}
-	for _, earlier := range slices.Backward(releases[:slices.Index(releases, r)+1]) {
-		if value, found = beginningAt(entries, earlier); found {
-			break
+	latest := -1
+	for key, entry := range entries {
+		begin, isKnown := beginnings[key]
+		if isKnown && latest < begin && begin <= beginnings[r.Version] {
+			latest = begin
+			value = entry
 		}
 	}
-	return value, found
+	return value, latest >= 0
 }
+
+// beginnings has the index in releases of each version, and of the first release of each line.
+var beginnings = func() map[string]int {
+	all := map[string]int{}
+	for i, r := range releases {
+		all[r.Version] = i
+		all[nameOf(r)] = i
+	}
+	return all
+}()
 
 // beginningAt returns the entry that begins at a release: its own, or that of the line whose first release it is.
 func beginningAt[T any](entries map[string]T, r release.Release) (value T, found bool) {
-	if value, found = entries[r.Version]; !found {
+	value, found = entries[r.Version]
+	if !found && len(entries) > 0 {
 		value, found = entries[nameOf(r)]
 	}
 	return value, found

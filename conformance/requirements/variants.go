@@ -45,11 +45,17 @@ func featureOf(variant string) string {
 	return ""
 }
 
-// missingAPI returns the feature that the first variant needs if the release serves none of the variants, otherwise nothing.
-func missingAPI(variants []string, r release.Release) string {
-	missing := ""
+func featuresOf(variants []string) (features []string) {
 	for _, variant := range variants {
-		feature := featureOf(variant)
+		features = append(features, featureOf(variant))
+	}
+	return features
+}
+
+// missingAPI returns the first of the features if the release serves none of them, otherwise nothing.
+func missingAPI(features []string, r release.Release) string {
+	missing := ""
+	for _, feature := range features {
 		if feature == "" || r.Has(feature) {
 			return ""
 		}

@@ -106,7 +106,7 @@ func (s Scenario) checksOver(version *api.Version, area string, plan client.Plan
 	history := engine.NewHistory(engine.Window{}, plan.Events...)
 	for _, c := range s.Checks {
 		if check, exists := c.over(version, area, len(s.APIs) > 1); exists {
-			check.Features = optionalFeatures(plan, check.Reads(history))
+			check.Features = optionalFeatures(plan, check, history)
 			checks = append(checks, check)
 		}
 	}
@@ -131,10 +131,14 @@ func transport(version *api.Version, features []string) string {
 	return version.Name
 }
 
-// optionalFeatures returns the optional features that the steps need.
-func optionalFeatures(plan client.Plan, steps []string) []string {
+// optionalFeatures returns the optional features of the steps that a check reads.
+func optionalFeatures(plan client.Plan, check engine.Check, rehearsed engine.History) []string {
+	if len(plan.Optional) == 0 {
+		return nil // saves a run of the check
+	}
+
 	var features []string
-	for _, name := range steps {
+	for _, name := range check.Reads(rehearsed) {
 		if feature := plan.Optional[name]; feature != "" && !slices.Contains(features, feature) {
 			features = append(features, feature)
 		}

@@ -55,7 +55,8 @@ func span(name string) (first, last int) {
 
 // Contains reports whether the release is in the range.
 func (r Range) Contains(release Release) bool {
-	return slices.Contains(table[r.first:r.last+1], release)
+	at := release.position()
+	return r.first <= at && at <= r.last
 }
 
 // ContainsLine reports whether the range contains the release that stands for a line, and all later ones of that line. One that

@@ -118,13 +118,32 @@ func Simulated() (all []Release) {
 
 // BeginsLine reports whether the release is the first of its line.
 func (r Release) BeginsLine() bool {
-	return table[slices.IndexFunc(table, func(other Release) bool { return other.Line == r.Line })] == r
+	at := r.position()
+	return at == 0 || (at > 0 && table[at-1].Line != r.Line)
+}
+
+// positions has the index of each version in the table. Loading the catalogue asks for it in nested loops.
+var positions = func() map[string]int {
+	all := map[string]int{}
+	for i, r := range table {
+		all[r.Version] = i
+	}
+	return all
+}()
+
+// position returns the index of the release in the table, or -1.
+func (r Release) position() int {
+	at, isKnown := positions[r.Version]
+	if !isKnown || table[at] != r {
+		return -1
+	}
+	return at
 }
 
 // LastRecorded returns the release itself if it was recorded, and otherwise the last recorded one before it. No run has confirmed
 // anything in which the two differ.
 func (r Release) LastRecorded() Release {
-	for _, earlier := range slices.Backward(table[:slices.Index(table, r)+1]) {
+	for _, earlier := range slices.Backward(table[:r.position()+1]) {
 		if earlier.Recorded {
 			return earlier
 		}

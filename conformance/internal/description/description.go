@@ -10,8 +10,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/goccy/go-yaml"
-
+	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -173,12 +172,8 @@ var Load = sync.OnceValue(func() *API {
 
 // mustRead panics on an error, because the files are part of the program.
 func mustRead[T any](name string) (content T) {
-	text, err := files.ReadFile("operations/" + name + ".yaml")
-	if err == nil {
-		err = yaml.UnmarshalWithOptions(text, &content, yaml.DisallowUnknownField())
-	}
-	if err != nil {
-		panic(fmt.Sprintf("read %s.yaml of the description: %v", name, err))
+	if err := yamlfile.ReadEmbedded(files, "operations/"+name+".yaml", &content); err != nil {
+		panic(fmt.Sprintf("read the description: %v", err))
 	}
 	return content
 }

@@ -132,6 +132,8 @@ func (s *Sweep) reasonForNoCases(example *testCase) (string, reports.Obstacle) {
 	switch {
 	case !s.serves(example.route):
 		return fmt.Sprintf("Nacos %s does not accept this request with its default settings", s.Version), reports.ObstacleRelease
+	case s.IsUnselected: // the plan leaves the check out
+		return "", ""
 	case example.isStrict:
 		return fmt.Sprintf("Nacos %s has no fixed wording for this request", s.source), reports.ObstacleRelease
 	}

@@ -58,6 +58,13 @@ func standardFor(subject Subject) *standard {
 	return load.(func() *standard)()
 }
 
+// emptyStandard returns a standard without cases.
+func emptyStandard(subject Subject) *standard {
+	tested, _ := release.Find(subject.Release)
+	nearest, _ := recordingsAround(tested)
+	return &standard{line: newLine(tested.Line), source: nearest.Version, unjudged: func() map[string][]*testCase { return nil }}
+}
+
 func newStandard(subject Subject) *standard {
 	tested, _ := release.Find(subject.Release)
 	nearest, other := recordingsAround(tested)

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -41,6 +42,8 @@ func NeedsLogin(scenario string) bool {
 // Options describe the server.
 type Options struct {
 	Subject Subject
+	// IsUnselected is true if no check of the sweep will run. The checks then have no cases, which take long to load.
+	IsUnselected bool
 	// Excluded is why no check applies to it, NoLogin why the checks of accounts and callers do not, and NoStorage why the checks of
 	// restarts do not. All can be empty.
 	Excluded, NoLogin, NoStorage string
@@ -82,7 +85,30 @@ type Sweep struct {
 type transport = func(description.Request) response
 
 // New returns the sweep for a server. Add its Suite to a plan, and pass that plan to Select.
-func New(o Options) *Sweep { return &Sweep{Options: o, standard: standardFor(o.Subject)} }
+func New(o Options) *Sweep {
+	if o.IsUnselected {
+		return &Sweep{Options: o, standard: emptyStandard(o.Subject)}
+	}
+	return &Sweep{Options: o, standard: standardFor(o.Subject)}
+}
+
+// MayBeSelected reports whether the selectors of a run can match a check of the sweep. A run without selectors has all checks.
+func MayBeSelected(selectors []string) bool {
+	prefixes := []string{Area}
+	for _, a := range description.Load().Areas {
+		prefixes = append(prefixes, a.Name+"."+Area)
+	}
+
+	for selector := range strings.SplitSeq(strings.Join(selectors, ","), ",") {
+		selector = strings.TrimSpace(selector)
+		for _, prefix := range prefixes {
+			if strings.HasPrefix(prefix, selector) || strings.HasPrefix(selector, prefix) {
+				return true
+			}
+		}
+	}
+	return false
+}
 
 // casesOf returns the cases that this run has for a check.
 func (s *Sweep) casesOf(check string) []*testCase {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
@@ -50,9 +51,17 @@ func scalar(value any) any {
 	return ""
 }
 
-// fromJava matches the texts that the JVM, a framework or a database has written, which change with their versions.
-var fromJava = regexp.MustCompile(`(?i)exception|java\.|com\.alibaba|org\.spring|SQL|JSON|<html|<!doctype|` +
-	`For input string|empty String|Failed to convert|near index|(from|to)Index`)
+// javaPhrases are in lower case. A regular expression for them would take a third of the time to load the cases.
+var javaPhrases = []string{
+	"exception", "java.", "com.alibaba", "org.spring", "sql", "json", "<html", "<!doctype",
+	"for input string", "empty string", "failed to convert", "near index", "fromindex", "toindex",
+}
+
+// isFromJava reports whether the JVM, a framework or a database has written a text, which then changes with their versions.
+func isFromJava(answer string) bool {
+	lower := strings.ToLower(answer)
+	return slices.ContainsFunc(javaPhrases, func(phrase string) bool { return strings.Contains(lower, phrase) })
+}
 
 // status returns the HTTP status, or the error code of gRPC.
 func (w wording) status() int { return cmp.Or(w.Status, w.Code) }
@@ -68,7 +77,7 @@ func (w wording) isClientError() bool {
 func (w wording) isDeliberate() bool {
 	isCrash := w.Status >= http.StatusInternalServerError || w.Code == http.StatusInternalServerError
 	isSwallowed := w == wording{Status: http.StatusOK} // the defect authentication-swallows-errors
-	return w != wording{} && !isCrash && !isSwallowed && !fromJava.MatchString(w.Text)
+	return w != wording{} && !isCrash && !isSwallowed && !isFromJava(w.Text)
 }
 
 // strictCopy returns the case that compares only the wording, or nil if the recorded answers set no standard for it.

@@ -89,6 +89,11 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 	if _, _, err := net.SplitHostPort(f.console); f.console != "" && err != nil {
 		return exit.Usage("--console: expected host:port, found %q", f.console)
 	}
+
+	if os.Getenv("GOGC") == "" {
+		defer debug.SetGCPercent(debug.SetGCPercent(300)) // planning and the sweep make much garbage, and hold little memory
+	}
+
 	known, err := f.loadExpectations(options)
 	if err != nil {
 		return err
@@ -102,10 +107,6 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 	}
 	if f.target.InCluster {
 		return f.RunInPod(c, &f.target, "conformance")
-	}
-
-	if os.Getenv("GOGC") == "" {
-		defer debug.SetGCPercent(debug.SetGCPercent(300)) // the sweep makes much garbage, and holds little memory
 	}
 
 	needs := target.Options{Unsupported: known.DeclaresUnsupported(), LogDir: f.Out, Console: f.console == ""}
