@@ -21,7 +21,7 @@ func excuses(o Options, defects []requirements.KnownDefect) []reports.Expectatio
 	for _, d := range defects {
 		for _, check := range slices.Concat(d.Checks, d.AlsoFails) {
 			if !o.NamedDefects || !o.Names(check) {
-				known = append(known, d.Excuse(versionToExcuse(o), check))
+				known = append(known, asInBaseline(d.Excuse(versionToExcuse(o), check), o.Baseline)...)
 			}
 		}
 	}
@@ -46,4 +46,18 @@ func defectsToName(o Options, defects []requirements.KnownDefect, plan reports.P
 		isSelected := func(id string) bool { return selected[areas[id]] }
 		return !isSelected(d.Requirement) && !slices.ContainsFunc(d.AlsoFails, isSelected)
 	})
+}
+
+// asInBaseline limits the excuse of a defect to the symptoms that the baseline has seen. Some defects show only now and then, so the
+// excuse stays whole if the check has not failed there.
+func asInBaseline(excuse reports.Expectation, b *Baseline) (limited []reports.Expectation) {
+	if b == nil || b.file.Verdicts[excuse.Check] != reports.Fail || len(b.file.Symptoms[excuse.Check]) == 0 {
+		return []reports.Expectation{excuse}
+	}
+
+	for _, s := range b.file.Symptoms[excuse.Check] {
+		excuse.Symptom = s.Known()
+		limited = append(limited, excuse)
+	}
+	return limited
 }

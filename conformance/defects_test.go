@@ -41,6 +41,28 @@ func TestOnlyOfficialReleasesAreExcused(t *testing.T) {
 	}
 }
 
+func TestAKnownDefectHidesNoWorseFailureThanInTheBaseline(t *testing.T) {
+	const check = "naming.errors.greatest-lengths.v1"
+	target := &fixtures.Target{Version: "1.4.8", IsRelease: true}
+	defects, err := requirements.DefectsOf(target, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	earlier := NewBaseline()
+	earlier.file.Verdicts = map[string]reports.Verdict{check: reports.Fail}
+	earlier.file.Symptoms = map[string][]reports.Symptom{check: {{Code: "refused"}}}
+	known := excuses(Options{Source: fixtures.NewRemote(target), Baseline: earlier}, defects)
+
+	for code, want := range map[string]reports.Status{"refused": reports.Expected, "lost": reports.Unexpected} {
+		results := []reports.CheckResult{{ID: check, Verdict: reports.Fail, Code: code}}
+		reports.Apply(known, results)
+		if got := results[0].Expectation.Status; got != want {
+			t.Errorf("%s: expected %s, found %s", code, want, got)
+		}
+	}
+}
+
 // namedDefects returns the statement about the defects of a release, as one text.
 func namedDefects(t *testing.T, version string, d requirements.Deployment, selection ...string) string {
 	t.Helper()
