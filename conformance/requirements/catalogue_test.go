@@ -103,7 +103,8 @@ func loadFile(text string) (catalogue, error) {
 }
 
 func TestValuesOfLines(t *testing.T) {
-	const noV1, noV2, noV3 = "http.v1 is not served by default", "http.v2 is not served by default", "http.v3 is not served by default"
+	lacks := func(api string) Value { return Value{NotApplicable: api + " is not served by default", LacksAPI: true} }
+	noV1, noV2, noV3 := lacks("http.v1"), lacks("http.v2"), lacks("http.v3")
 	soon, sooner := Window{Until: 600 * time.Millisecond}, Window{Until: 200 * time.Millisecond}
 	for _, test := range []struct {
 		name, requirement string
@@ -120,24 +121,24 @@ func TestValuesOfLines(t *testing.T) {
 			"1.4": {NotApplicable: "c"}, "2.0": {Expected: "a"}, "2.5": {Expected: "a"}, "3.0": {NotTested: "d"},
 		}},
 		{"starts with the first API of its variants", "    expected: a\n    variants: [v3, grpc]", map[string]Value{
-			"1.4": {NotApplicable: noV3}, "2.0": {Expected: "a"}, "2.5": {Expected: "a"}, "3.0": {Expected: "a"},
+			"1.4": noV3, "2.0": {Expected: "a"}, "2.5": {Expected: "a"}, "3.0": {Expected: "a"},
 		}},
 		{"one API that came late", "    expected: a\n    variants: [light-v3]", map[string]Value{
-			"1.4": {NotApplicable: noV3}, "2.0": {NotApplicable: noV3}, "2.5": {NotApplicable: noV3}, "3.0": {Expected: "a"},
+			"1.4": noV3, "2.0": noV3, "2.5": noV3, "3.0": {Expected: "a"},
 		}},
 		{"one API that was removed", "    expected: a\n    variants: [v2]", map[string]Value{
-			"1.4": {NotApplicable: noV2}, "2.0": {NotApplicable: noV2}, "2.2": {Expected: "a"},
-			"2.5": {Expected: "a"}, "3.0": {NotApplicable: noV2},
+			"1.4": noV2, "2.0": noV2, "2.2": {Expected: "a"},
+			"2.5": {Expected: "a"}, "3.0": noV2,
 		}},
 		{"one API that the last line removed", "    expected: a\n    variants: [v1]", map[string]Value{
-			"1.4": {Expected: "a"}, "2.0": {Expected: "a"}, "2.5": {Expected: "a"}, "3.0": {Expected: "a"}, "3.2": {NotApplicable: noV1},
+			"1.4": {Expected: "a"}, "2.0": {Expected: "a"}, "2.5": {Expected: "a"}, "3.0": {Expected: "a"}, "3.2": noV1,
 		}},
 		{"a named window follows the line", "    expected: a {window} later\n    window: soon", map[string]Value{
 			"1.4": {Expected: "a at most 0.2 s later", Window: sooner}, "2.0": {Expected: "a at most 0.2 s later", Window: sooner},
 			"2.5": {Expected: "a at most 0.6 s later", Window: soon}, "3.0": {Expected: "a at most 0.6 s later", Window: soon},
 		}},
 		{"an interval", "    expected: a {window} later\n    window: (15s, 20.6s]\n    variants: [v3]", map[string]Value{
-			"1.4": {NotApplicable: noV3}, "2.0": {NotApplicable: noV3}, "2.5": {NotApplicable: noV3},
+			"1.4": noV3, "2.0": noV3, "2.5": noV3,
 			"3.0": {Expected: "a 15 to 20.6 s later", Window: Window{15 * time.Second, 20600 * time.Millisecond}},
 		}},
 		{"excepted checks", `    lines: {"1.4": {expected: a}, "3.0": {expected: b, exceptChecks: [legacy]}}`, map[string]Value{
