@@ -17,7 +17,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/clock"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/cluster"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/connector"
-	"github.com/nacos-tck/nacos-tck/refserver/internal/listener"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/metrics"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/raftlog"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/store"
@@ -43,9 +42,9 @@ type Server struct {
 	existing  *externalServer // nil for the embedded server
 
 	mu   sync.RWMutex
-	http *listener.Shared
+	http *connector.Shared
 	// grpc, cluster and console are nil for servers without these ports.
-	grpc, cluster, console *listener.Shared
+	grpc, cluster, console *connector.Shared
 	store                  *store.Store // nil without a data directory
 	// peers is the cluster that the server is a member of, nil for none.
 	peers cluster.Peers
@@ -154,10 +153,10 @@ func (s *Server) open(ctx context.Context) error {
 		s.remote, p.cluster = cluster.NewRemote(s.options.members[0], s.options.members[1:], p.cluster, s.clock, s.options.network())
 		s.peers = s.remote
 	}
-	s.http = listener.Share(p.http)
-	s.grpc = listener.Share(p.grpc)
-	s.cluster = listener.Share(p.cluster)
-	s.console = listener.Share(p.console)
+	s.http = connector.Share(p.http)
+	s.grpc = connector.Share(p.grpc)
+	s.cluster = connector.Share(p.cluster)
+	s.console = connector.Share(p.console)
 	return nil
 }
 
@@ -244,7 +243,7 @@ func (s *Server) resume(ctx context.Context) error {
 	if !s.halted || s.ended {
 		return nil
 	}
-	for _, port := range []*listener.Shared{s.http, s.grpc, s.cluster, s.console} {
+	for _, port := range []*connector.Shared{s.http, s.grpc, s.cluster, s.console} {
 		if port == nil {
 			continue
 		}

@@ -24,7 +24,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/serve"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/upgrade"
-	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/version"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -87,7 +86,7 @@ A reference server is built in, so conformance, bench, chaos and upgrade also ru
 		SilenceUsage:  true,
 		RunE:          func(c *cobra.Command, _ []string) error { return c.Help() },
 	}
-	root.SetVersionTemplate(version.Text())
+	root.SetVersionTemplate(versionText())
 	root.PersistentFlags().SortFlags = false
 	cli.RegisterPrintFlags(root)
 	help.Use(root)
@@ -103,7 +102,7 @@ A reference server is built in, so conformance, bench, chaos and upgrade also ru
 		kube.New(),
 		list.New(),
 		report.New(),
-		version.New(),
+		newVersion(),
 		cli.TargetsTopic(),
 		help.VerdictsTopic(),
 	)

@@ -223,12 +223,15 @@ func (e entry) requirement(named windows, p *problems) Requirement {
 	return r
 }
 
-var levels = []string{"must", "should", "may"}
+// verbsOfLevels returns each "must", "should" and "may" of a sentence.
+func verbsOfLevels(sentence string) []string {
+	words := strings.FieldsFunc(sentence, func(r rune) bool { return !unicode.IsLetter(r) })
+	return slices.DeleteFunc(words, func(word string) bool { return word != "must" && word != "should" && word != "may" })
+}
 
 // levelOf returns the level for the verb of a description, empty if it has no verb or different verbs.
 func levelOf(description string) string {
-	words := strings.FieldsFunc(description, func(r rune) bool { return !unicode.IsLetter(r) })
-	verbs := slices.DeleteFunc(words, func(word string) bool { return !slices.Contains(levels, word) })
+	verbs := verbsOfLevels(description)
 	slices.Sort(verbs)
 	if verbs = slices.Compact(verbs); len(verbs) != 1 {
 		return ""

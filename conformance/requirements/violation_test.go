@@ -20,7 +20,7 @@ func TestEveryTestedRequirementHasItsOwnViolation(t *testing.T) {
 				t.Errorf("%s: expected a violation, the sentence that says what is wrong with a server that fails", r.ID)
 			case owners[sentence] != "":
 				t.Errorf("%s: expected a violation of its own, found that of %s", r.ID, owners[sentence])
-			case levels.MatchString(sentence) || strings.HasSuffix(sentence, ".") || len(sentence) > longest:
+			case len(verbsOfLevels(sentence)) > 0 || strings.HasSuffix(sentence, ".") || len(sentence) > longest:
 				t.Errorf("%s: expected a fact of at most %d characters without a full stop, found %q", r.ID, longest, sentence)
 			}
 			owners[r.Violation] = r.ID

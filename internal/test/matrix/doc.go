@@ -4,6 +4,5 @@
 //	plan/       the dimensions, their rules, and the choice of cells
 //	reference/  cells of reference servers in virtual time, for "make check" and "make test-all"
 //	official/   cells of official distributions, with the binary of nacos-tck
-//	results/    stored results, and their page in docs/results
-//	runner/     the program behind "make matrix"
+//	runner/     the program behind "make matrix", its stored results, and their page in docs/results
 package matrix

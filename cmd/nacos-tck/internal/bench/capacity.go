@@ -15,7 +15,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/report"
 	"github.com/nacos-tck/nacos-tck/bench/result"
-	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchrun"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
@@ -104,7 +103,7 @@ func (f *capacityFlags) readShape(c *cobra.Command) error {
 	if f.like != "" {
 		s, err := snapshot.Read(f.like)
 		if err == nil {
-			o.Shape, o.Notes, err = benchrun.ShapeOf(s)
+			o.Shape, o.Notes, err = ShapeOf(s)
 		}
 		if err != nil {
 			return exit.Usage("--like: %w", err)
@@ -162,7 +161,7 @@ func (f *capacityFlags) check() error {
 		return exit.Usage("--worker: expected a server that other machines can reach: name it with --target")
 	case isSpread && len(f.target.Faults) > 0:
 		return exit.Usage("--fault: expected a fleet on this machine: leave out --worker and --kube")
-	case f.against != "" && (isSpread || len(f.target.Faults) > 0 || f.cost != benchrun.Cost{}):
+	case f.against != "" && (isSpread || len(f.target.Faults) > 0 || f.cost != Cost{}):
 		return exit.Usage("--against: --worker, --kube, --fault and the cost flags are for one server: test each, then use bench compare")
 	}
 	return exit.Default(reports.ExitUsage, o.Check())
@@ -200,7 +199,7 @@ func (f *capacityFlags) findCapacity(c *cobra.Command) (err error) {
 	if o.Meter, err = f.cost.Meter(c.Context(), f.target.Spec); err != nil {
 		return err
 	}
-	if err := benchrun.PrepareOut(f.out); err != nil {
+	if err := PrepareOut(f.out); err != nil {
 		return err
 	}
 
@@ -252,8 +251,8 @@ func (f *capacityFlags) command(c *cobra.Command) string {
 
 func (f *capacityFlags) searchAndJudge(c *cobra.Command) error {
 	run, err := f.search(c, f.options)
-	if err == nil && benchrun.ExitCode(run) != reports.ExitExpected {
-		return exit.With(benchrun.ExitCode(run), nil)
+	if err == nil && ExitCode(run) != reports.ExitExpected {
+		return exit.With(ExitCode(run), nil)
 	}
 	return err
 }
@@ -266,7 +265,7 @@ func (f *capacityFlags) search(c *cobra.Command, o bench.CapacityOptions) (*resu
 	}
 
 	write := run.WriteText
-	isSummary := benchrun.ExitCode(run) == reports.ExitExpected && !printer(c).Verbose
+	isSummary := ExitCode(run) == reports.ExitExpected && !printer(c).Verbose
 	if isSummary {
 		write = run.WriteCapacitySummary
 	}
@@ -279,7 +278,7 @@ func (f *capacityFlags) search(c *cobra.Command, o bench.CapacityOptions) (*resu
 		return run, exit.Defect(err)
 	}
 
-	if err := benchrun.SaveReports(o.Out); err != nil {
+	if err := SaveReports(o.Out); err != nil {
 		return run, exit.Defect(err)
 	}
 	o.Notify(fmt.Sprintf("Written to %s: open %s in a browser.", o.Out, report.PageFile))

@@ -13,7 +13,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/operation"
 	"github.com/nacos-tck/nacos-tck/bench/report"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchdiff"
-	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchrun"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
@@ -35,7 +34,7 @@ func (f *capacityFlags) compareCapacities(c *cobra.Command) error {
 		forOld.Out = filepath.Join(f.out, "old")
 		forNext.Out = filepath.Join(f.out, "new")
 	}
-	if err := cmp.Or(benchrun.PrepareOut(forOld.Out), benchrun.PrepareOut(forNext.Out)); err != nil {
+	if err := cmp.Or(PrepareOut(forOld.Out), PrepareOut(forNext.Out)); err != nil {
 		return err
 	}
 

@@ -23,7 +23,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/report"
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
-	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchrun"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
@@ -34,9 +33,9 @@ import (
 
 // benchFlags are the flags as given.
 type benchFlags struct {
-	benchrun.Load
+	Load
 	target cli.TargetFlags
-	cost   benchrun.Cost
+	cost   Cost
 	out    string
 	yes    bool
 	pods   podFlags
@@ -201,13 +200,13 @@ func (f *benchFlags) runScenario(c *cobra.Command, s *scenario.Scenario) error {
 	if f.meters[0], err = f.cost.Meter(c.Context(), f.target.Spec); err != nil {
 		return err
 	}
-	if err := benchrun.PrepareOut(f.out); err != nil {
+	if err := PrepareOut(f.out); err != nil {
 		return err
 	}
 	return f.use(c, f.target, s, func(source fixtures.Source) error {
 		run, err := f.test(c, source, s, part)
-		if err == nil && benchrun.ExitCode(run) != reports.ExitExpected {
-			return exit.With(benchrun.ExitCode(run), nil)
+		if err == nil && ExitCode(run) != reports.ExitExpected {
+			return exit.With(ExitCode(run), nil)
 		}
 		return err
 	})
@@ -221,7 +220,7 @@ func (f *benchFlags) runAndRead(test func() error, read func(directory string) e
 		}
 		defer os.RemoveAll(f.out)
 	}
-	if err := benchrun.PrepareOut(f.out); err != nil {
+	if err := PrepareOut(f.out); err != nil {
 		return err
 	}
 	err = test()
@@ -239,7 +238,7 @@ func (f *benchFlags) use(c *cobra.Command, t cli.TargetFlags, s *scenario.Scenar
 	if f.Timeout < 0 || f.Timeout > time.Hour {
 		return exit.Usage("--timeout: expected a time such as 30s, at most 1h, found %s", f.Timeout)
 	}
-	if t.Spec, err = benchrun.Fit(t.Spec, s); err != nil {
+	if t.Spec, err = Fit(t.Spec, s); err != nil {
 		return err
 	}
 	if err := f.confirm(c, t, s); err != nil {
@@ -251,10 +250,10 @@ func (f *benchFlags) use(c *cobra.Command, t cli.TargetFlags, s *scenario.Scenar
 
 // confirm says if a scenario creates much on a server that stays, and asks on a terminal.
 func (f *benchFlags) confirm(c *cobra.Command, t cli.TargetFlags, s *scenario.Scenario) error {
-	return f.confirmFootprint(c, t, s.Name, benchrun.FootprintOf(s, f.FindLimit))
+	return f.confirmFootprint(c, t, s.Name, FootprintOf(s, f.FindLimit))
 }
 
-func (f *benchFlags) confirmFootprint(c *cobra.Command, t cli.TargetFlags, name string, items benchrun.Footprint) error {
+func (f *benchFlags) confirmFootprint(c *cobra.Command, t cli.TargetFlags, name string, items Footprint) error {
 	if !t.IsOwned() && items.IsLarge() {
 		cli.Notifier(c)(fmt.Sprintf("On %s, %s creates up to %s.", t.Hide(t.Server()), name, items))
 		if !f.yes && cli.IsTerminal(c.InOrStdin()) && cli.IsTerminal(c.ErrOrStderr()) {
@@ -276,7 +275,7 @@ func (f *benchFlags) test(c *cobra.Command, source fixtures.Source, s *scenario.
 	run, err = bench.Run(c.Context(), bench.Options{
 		Scenario: s, Source: source, Tool: cli.ThisTool(), Command: cmp.Or(f.again, f.target.Command(f.Command(s, seed)...)),
 		Seed: seed, Out: f.out, FindLimit: f.FindLimit, Part: part,
-		Start: f.Start, AwaitStart: f.awaitStart(c), Timeout: f.Timeout, Meter: f.meters[0], Progress: benchrun.Progress(c.ErrOrStderr()),
+		Start: f.Start, AwaitStart: f.awaitStart(c), Timeout: f.Timeout, Meter: f.meters[0], Progress: Progress(c.ErrOrStderr()),
 	})
 	if _, unprepared := errors.AsType[*bench.PreparationError](err); unprepared {
 		return nil, cli.Explain(c.Context(), err)
@@ -292,7 +291,7 @@ func (f *benchFlags) test(c *cobra.Command, source fixtures.Source, s *scenario.
 
 // report writes the reports, and names all files.
 func (f *benchFlags) report(diagnostics io.Writer) error {
-	if err := benchrun.SaveReports(f.out); err != nil {
+	if err := SaveReports(f.out); err != nil {
 		return err
 	}
 	_, err := fmt.Fprintf(diagnostics, "Written to %s: %s (for your browser), %s, %s, %s, %s and %s.\n",

@@ -8,7 +8,6 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchdiff"
-	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchrun"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
@@ -51,7 +50,7 @@ Exit codes: 0 if a regression above --max is ruled out for the main figures, 1 i
 			if len(args) == 1 {
 				return judge(args[0])
 			}
-			if err := cmp.Or(f.target.Complete(), benchrun.CheckKind(f.target.Spec, old.Target)); err != nil {
+			if err := cmp.Or(f.target.Complete(), CheckKind(f.target.Spec, old.Target)); err != nil {
 				return err
 			}
 			f.Repeat(old.Load)

@@ -2,8 +2,6 @@ package bench
 
 import (
 	"github.com/spf13/cobra"
-
-	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchrun"
 )
 
 func newMerge() *cobra.Command {
@@ -17,7 +15,7 @@ The joined latencies are exact. The verdict is the worst one of the parts, and n
 		Example: `  nacos-tck bench merge part0 part1 --out all
   nacos-tck bench merge workers.log --out all`,
 		Args: cobra.MinimumNArgs(1),
-		RunE: func(c *cobra.Command, args []string) error { return benchrun.Merge(c.OutOrStdout(), args, out) },
+		RunE: func(c *cobra.Command, args []string) error { return Merge(c.OutOrStdout(), args, out) },
 	}
 	c.Flags().StringVar(&out, "out", "", "write the joined result and its reports to a `directory`")
 	return c

@@ -8,7 +8,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/nacosbench"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
@@ -16,7 +15,7 @@ import (
 
 func newNacos() *cobra.Command {
 	var f benchFlags
-	var n nacosbench.Options
+	var n nacosBenchOptions
 	c := &cobra.Command{
 		Use:   "nacos-bench",
 		Short: "Take the flags of nacos-bench, the load generator of the Nacos project",
@@ -60,7 +59,7 @@ Without --nacosServerAddr, the load goes to a reference server in a separate pro
 
 func parseNacosBench(c *cobra.Command, args []string) error {
 	flags := c.Flags()
-	if err := flags.Parse(nacosbench.Arguments(args, func(name string) bool { return flags.Lookup(name) != nil })); err != nil {
+	if err := flags.Parse(nacosBenchArguments(args, func(name string) bool { return flags.Lookup(name) != nil })); err != nil {
 		return c.FlagErrorFunc()(c, err)
 	}
 	if flags.Changed("help") {
@@ -70,10 +69,10 @@ func parseNacosBench(c *cobra.Command, args []string) error {
 }
 
 // registerNacosBench defines the flags of nacos-bench, with its names and defaults.
-func registerNacosBench(flags *pflag.FlagSet, n *nacosbench.Options) {
+func registerNacosBench(flags *pflag.FlagSet, n *nacosBenchOptions) {
 	flags.StringVar(&n.Server, "nacosServerAddr", "", "`address` of the server, or those of the nodes of a cluster: a,b,c")
 	flags.StringVar(&n.Mode, "perfMode", "naming", "naming or config; the same follows from --perfApi")
-	flags.StringVar(&n.API, "perfApi", "namingReg", "`request` to send: "+strings.Join(nacosbench.APIs, ", "))
+	flags.StringVar(&n.API, "perfApi", "namingReg", "`request` to send: "+strings.Join(NacosBenchAPIs, ", "))
 	flags.IntVar(&n.Rate, "perfTps", 500, "`requests` per second")
 	flags.IntVar(&n.Seconds, "perfTime", 600, "length of the test in `seconds`, 0 for one that Ctrl-C ends")
 	flags.IntVar(&n.Clients, "nacosClientCount", 1000, "`number` of clients")

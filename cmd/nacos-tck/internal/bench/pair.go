@@ -16,7 +16,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/report"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchdiff"
-	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchrun"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -147,8 +146,8 @@ func (f *benchFlags) useBoth(c *cobra.Command, a, b cli.TargetFlags, s *scenario
 	if f.out != "" { // servers of the same kind give their logs the same names
 		forA.out, forB.out = filepath.Join(f.out, "a"), filepath.Join(f.out, "b")
 	}
-	f.meters, err = benchrun.PairMeters(c.Context(), f.pids)
-	if err := cmp.Or(err, benchrun.PrepareOut(forA.out), benchrun.PrepareOut(forB.out)); err != nil {
+	f.meters, err = PairMeters(c.Context(), f.pids)
+	if err := cmp.Or(err, PrepareOut(forA.out), PrepareOut(forB.out)); err != nil {
 		return err
 	}
 	return forA.use(c, a, s, func(first fixtures.Source) error {

@@ -10,7 +10,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
-	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchrun"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -44,7 +43,7 @@ func (f *benchFlags) pairSet(c *cobra.Command, servers [2]target.Spec) error {
 
 	length := cmp.Or(o.Length, bench.DefaultSetLength)
 	for _, server := range []cli.TargetFlags{a, b} {
-		if err := f.confirmFootprint(c, server, "the set", benchrun.FootprintOfSet(o.Scenarios, length)); err != nil {
+		if err := f.confirmFootprint(c, server, "the set", FootprintOfSet(o.Scenarios, length)); err != nil {
 			return err
 		}
 	}

@@ -21,7 +21,6 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/report"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
-	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchrun"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
@@ -102,7 +101,7 @@ func (f *benchFlags) checkPods(c *cobra.Command) error {
 
 // runInPods sends the load of a scenario from pods. name is its name or its file.
 func (f *benchFlags) runInPods(c *cobra.Command, name string, s *scenario.Scenario) error {
-	if err := benchrun.PrepareOut(f.out); err != nil {
+	if err := PrepareOut(f.out); err != nil {
 		return err
 	}
 	if err := f.confirm(c, f.target, s); err != nil {
@@ -187,7 +186,7 @@ func (f *benchFlags) merge(c *cobra.Command, log []byte) error {
 	if err := os.WriteFile(file, log, 0o600); err != nil {
 		return err
 	}
-	err = benchrun.Merge(c.OutOrStdout(), []string{file}, cmp.Or(f.out, dir))
+	err = Merge(c.OutOrStdout(), []string{file}, cmp.Or(f.out, dir))
 	if _, missing := os.Stat(filepath.Join(f.out, report.PageFile)); f.out != "" && missing == nil {
 		fmt.Fprintf(c.ErrOrStderr(), "Written to %s: open %s in a browser.\n", f.out, report.PageFile)
 	}

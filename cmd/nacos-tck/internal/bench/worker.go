@@ -6,7 +6,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
-	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchrun"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 )
@@ -34,7 +33,7 @@ The exit code is 0 if the part was sent to its end, whatever the verdict: bench 
 			}
 			test := func() error { return f.run(c, scenarioName(args)) }
 			err := f.runAndRead(test, func(directory string) error {
-				parts, err := benchrun.ReadParts(directory)
+				parts, err := ReadParts(directory)
 				if err == nil && f.temporary {
 					err = parts[0].WriteLine(out)
 				}

@@ -20,13 +20,12 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/official"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
-	"github.com/nacos-tck/nacos-tck/internal/test/matrix/results"
 )
 
 // runner is one call of the program.
 type runner struct {
 	options
-	store         results.Store
+	store         Store
 	matrix        plan.Matrix
 	distributions map[string]official.Distribution
 	// temp has the unpacked archives, and the files of the cells that run.
@@ -68,7 +67,7 @@ func (r *runner) prepare(ctx context.Context) (err error) {
 		r.out = filepath.Join(r.out, "destructive")
 		r.page = ""
 	}
-	if r.store, err = results.Open(r.out); err != nil {
+	if r.store, err = OpenStore(r.out); err != nil {
 		return err
 	}
 	if r.program, err = copyProgram(r.program, r.temp); err != nil {
@@ -128,7 +127,7 @@ func (r *runner) runOne(ctx context.Context, cell plan.Cell) error {
 	}
 	work := filepath.Join(r.temp, cell.Name())
 	defer os.RemoveAll(work)
-	attempt := results.Attempt{Cell: cell, Commit: r.commit, Start: time.Now().UTC()}
+	attempt := Attempt{Cell: cell, Commit: r.commit, Start: time.Now().UTC()}
 	attempt.Result, err = runIsolated(ctx, official.Options{
 		Cell: cell, Distribution: r.distributions[cell.Release], Program: r.program, Destructive: r.destructive, Out: out, Work: work,
 	})

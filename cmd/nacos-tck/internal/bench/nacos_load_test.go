@@ -1,4 +1,4 @@
-package nacosbench_test
+package bench
 
 import (
 	"maps"
@@ -8,7 +8,6 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/result"
-	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/nacosbench"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
@@ -28,7 +27,7 @@ func TestLoadOfNacosBench(t *testing.T) {
 		"configPub":       {connections: 20, requests: map[string]int{"ConfigPublishRequest": 55}},
 		"configGet":       {connections: 20, requests: map[string]int{"ConfigQueryRequest": 55}},
 	} {
-		o := nacosbench.Options{
+		o := nacosBenchOptions{
 			Mode: "naming", API: api, Rate: 10, Seconds: 11, Clients: 20, Services: 15_000, Instances: 3, Configs: 5, Metadata: 8, Content: 128,
 		}
 		s, err := o.Scenario()

@@ -1,5 +1,4 @@
-// Package benchrun turns what the user asks of a load test into its scenario, and its result into an exit code.
-package benchrun
+package bench
 
 import (
 	"cmp"

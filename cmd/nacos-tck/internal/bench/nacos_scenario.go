@@ -1,5 +1,4 @@
-// Package nacosbench turns the flags of nacos-bench, the load generator of the Nacos project, into a scenario.
-package nacosbench
+package bench
 
 import (
 	"slices"
@@ -11,8 +10,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 )
 
-// Options are the values of the flags of nacos-bench.
-type Options struct {
+// nacosBenchOptions are the values of the flags of nacos-bench.
+type nacosBenchOptions struct {
 	Server, Mode, API string
 	// Rate is in requests per second. Without Seconds above 0, the test has no end.
 	Rate, Seconds                         int
@@ -21,11 +20,11 @@ type Options struct {
 	Metadata, Content int
 }
 
-// APIs are the values of Options.API.
-var APIs = []string{"namingReg", "namingQuery", "namingSubscribe", "configPub", "configGet"}
+// NacosBenchAPIs are the values of nacosBenchOptions.API.
+var NacosBenchAPIs = []string{"namingReg", "namingQuery", "namingSubscribe", "configPub", "configGet"}
 
-// operations are the requests of each value of Options.API, in equal shares.
-var operations = map[string][]string{
+// nacosBenchOperations are the requests of each value of nacosBenchOptions.API, in equal shares.
+var nacosBenchOperations = map[string][]string{
 	"namingReg":       {"deregister", "reregister"},
 	"namingSubscribe": {"deregister", "reregister"},
 	"namingQuery":     {"query"},
@@ -37,7 +36,7 @@ var operations = map[string][]string{
 const endless = 365 * 24 * time.Hour
 
 // Scenario returns the scenario that the flags describe.
-func (o *Options) Scenario() (*scenario.Scenario, error) {
+func (o *nacosBenchOptions) Scenario() (*scenario.Scenario, error) {
 	if err := o.check(); err != nil {
 		return nil, err
 	}
@@ -49,7 +48,7 @@ func (o *Options) Scenario() (*scenario.Scenario, error) {
 	if o.Seconds > 0 {
 		s.Length = time.Duration(min(o.Seconds, int(endless.Seconds()))) * time.Second
 	}
-	for _, send := range operations[o.API] {
+	for _, send := range nacosBenchOperations[o.API] {
 		s.Operations = append(s.Operations, scenario.Operation{Send: send, Over: operation.NacosBench, Share: 1})
 	}
 	switch o.API {
@@ -74,9 +73,9 @@ const (
 	mostInFlight             = 1000
 )
 
-func (o *Options) check() error {
-	if operations[o.API] == nil {
-		return exit.Usage("--perfApi: expected one of %s, found %q", strings.Join(APIs, ", "), o.API)
+func (o *nacosBenchOptions) check() error {
+	if nacosBenchOperations[o.API] == nil {
+		return exit.Usage("--perfApi: expected one of %s, found %q", strings.Join(NacosBenchAPIs, ", "), o.API)
 	}
 	if o.Mode != "naming" && o.Mode != "config" {
 		return exit.Usage("--perfMode: expected naming or config, found %q", o.Mode)
@@ -95,8 +94,8 @@ func (o *Options) check() error {
 	return nil
 }
 
-// Arguments returns a command line with two dashes before the names of flags. The original also takes them with one.
-func Arguments(args []string, isFlag func(name string) bool) []string {
+// nacosBenchArguments returns a command line with two dashes before the names of flags. The original also takes them with one.
+func nacosBenchArguments(args []string, isFlag func(name string) bool) []string {
 	args = slices.Clone(args)
 	for i, arg := range args {
 		word, hasDash := strings.CutPrefix(arg, "-")

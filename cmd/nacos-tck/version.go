@@ -1,5 +1,4 @@
-// Package version is the command "version".
-package version
+package main
 
 import (
 	"cmp"
@@ -14,19 +13,19 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
-// New returns the command "version".
-func New() *cobra.Command {
+// newVersion returns the command "version".
+func newVersion() *cobra.Command {
 	return &cobra.Command{
 		Use:     "version",
 		Short:   "Print the version, and the release lines of Nacos that it tests",
 		Example: "  nacos-tck version",
 		Args:    help.NoArguments("leave it out"),
-		Run:     func(c *cobra.Command, _ []string) { fmt.Fprint(c.OutOrStdout(), Text()) },
+		Run:     func(c *cobra.Command, _ []string) { fmt.Fprint(c.OutOrStdout(), versionText()) },
 	}
 }
 
-// Text returns what the command prints.
-func Text() string {
+// versionText returns what the command prints.
+func versionText() string {
 	tool := cli.ThisTool()
 	revision := cmp.Or(tool.Revision, `unknown, because the build has not recorded it; "make build" in a checkout does`)
 	return fmt.Sprintf("%s %s\nrevision  %s\nlines     %s\nbuilt by  %s for %s/%s\n",

@@ -1,5 +1,4 @@
-// Package listener keeps a port open while the server that uses it is replaced.
-package listener
+package connector
 
 import (
 	"net"

@@ -1,5 +1,4 @@
-// Package results stores the results of cells in a folder, and generates their page.
-package results
+package main
 
 import (
 	"encoding/json"
@@ -72,8 +71,8 @@ func (h History) latest() Attempt { return h[len(h)-1] }
 // Store has a folder for each cell, and in it the folders 1, 2, 3 and so on for the attempts.
 type Store struct{ dir string }
 
-// Open makes the folder if it is missing.
-func Open(dir string) (Store, error) {
+// OpenStore makes the folder if it is missing.
+func OpenStore(dir string) (Store, error) {
 	dir, err := filepath.Abs(dir)
 	if err != nil {
 		return Store{}, err
