@@ -39,12 +39,19 @@ test-all: $(BIN)/verify ## Run all tests with all their cases, of which "test" a
 	@verify 'tests=$(GO) $(TEST) -timeout 60m ./...'
 
 .PHONY: check
-check: $(BIN)/verify $(BIN)/.built ## Run the race detector, the longest tests and the linters, and check generated files and the Go API; needs a C compiler
+check: check-tests check-source ## Do both of the following
+
+.PHONY: check-tests
+check-tests: $(BIN)/verify ## Run the race detector and the longest tests; needs a C compiler
 	@echo "samples: NACOS_TCK_SAMPLE=$$NACOS_TCK_SAMPLE"
 	@verify \
 		'race detector=$(GO) $(TEST) -short $(PACKAGES) $(PARALLEL) $(RACE) $(ONE_THREAD) $(call except,$(PLAIN))' \
 		'race detector in real time=$(GO) $(TEST) $(RACE) $(REAL_TIME)' \
-		'longest tests=$(GO) $(TEST) -short $(PACKAGES) $(PARALLEL) -run ^$(LONG)$$ $(LONG_PACKAGES)' \
+		'longest tests=$(GO) $(TEST) -short $(PACKAGES) $(PARALLEL) -run ^$(LONG)$$ $(LONG_PACKAGES)'
+
+.PHONY: check-source
+check-source: $(BIN)/verify $(BIN)/.built ## Run the linters, and check generated files and the Go API
+	@verify \
 		'vet, lint and format=make --no-print-directory lint' \
 		'generated files=make --no-print-directory check-generated' \
 		'compatibility of the Go API=make --no-print-directory check-api'

@@ -1,20 +1,25 @@
 # The flags of tests and linters, and the tests of each step.
 
+VERIFYING := test test-all check-tests check-source lint check-api types cross
+
 # Linters and tests spend much of their time collecting garbage, unless they may use more memory.
-test test-all check lint types cross: export GOGC ?= 400
-test test-all check lint types cross: export GOMEMLIMIT ?= 3GiB
+$(VERIFYING): export GOGC ?= 400
+$(VERIFYING): export GOMEMLIMIT ?= 3GiB
+
 # The compiler is faster without debug information. Packages from github.com are also compiled without inlining (-l), except
-# hdrhistogram, where tests spend much time. The linters have the flags too, to reuse what the tests have compiled.
-# With -trimpath, all clones share the build cache.
-COMPILER := -trimpath -gcflags=all=-dwarf=false '-gcflags=github.com/...=-dwarf=false -l' -gcflags=github.com/HdrHistogram/...=-dwarf=false
+# hdrhistogram, where tests spend much time. With -trimpath, all clones share the build cache.
+FAST_COMPILER := -trimpath -gcflags=all=-dwarf=false '-gcflags=github.com/...=-dwarf=false -l' -gcflags=github.com/HdrHistogram/...=-dwarf=false
+# Any flag of the compiler means a second build beside that of "go run" and "go test". So only .ci/run, which has no such build, sets FAST.
+COMPILER := $(if $(FAST),$(FAST_COMPILER))
 # The compiler and the linker end soon, so they collect garbage only near a limit. Each needs one thread, because there is a
-# process for each core.
+# process for each core. Neither setting changes what they write.
 TOOLCHAIN := '-toolexec=env GOGC=off GOMEMLIMIT=1GiB GOMAXPROCS=1'
-test test-all check lint types cross: export GOFLAGS := $(shell $(GO) env GOFLAGS) $(COMPILER) $(TOOLCHAIN)
+$(VERIFYING): export GOFLAGS := $(shell $(GO) env GOFLAGS) $(COMPILER) $(TOOLCHAIN)
+
 # Each commit gets other samples of the large tables, and always the same ones.
-test check: export NACOS_TCK_SAMPLE ?= $(or $(shell git rev-parse --short=8 HEAD 2> /dev/null),1)
+test check-tests: export NACOS_TCK_SAMPLE ?= $(or $(shell git rev-parse --short=8 HEAD 2> /dev/null),1)
 # By default, each test program and each process that it starts sleeps for a second at its end.
-check: export GORACE ?= atexit_sleep_ms=0
+check-tests: export GORACE ?= atexit_sleep_ms=0
 
 # The linters of "make check" include vet, which would otherwise analyse every dependency once more. Without debug information,
 # about a hundred test programs link in half the time.
