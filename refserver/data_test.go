@@ -34,9 +34,9 @@ func TestRestartKeepsWhatIsDurable(t *testing.T) {
 	for _, line := range behaviour.Lines() {
 		t.Run(string(line), func(t *testing.T) {
 			t.Parallel()
-			for seed := range uint64(5) {
+			for _, seed := range testenv.Some(t, []uint64{0, 1, 2, 3, 4}, 1) {
 				dir := t.TempDir()
-				first := RunT(t, WithLine(line), WithDataDir(dir))
+				first := RunT(t, WithLine(line), WithDataDir(dir), withCheapHashes())
 				for n := range 2 {
 					if err := first.current().accounts.CreateUser(fmt.Sprint("u", n), "password"); err != nil {
 						t.Fatal(err)

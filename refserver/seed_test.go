@@ -81,7 +81,7 @@ func TestDumpAndSeedAgain(t *testing.T) {
 	for _, line := range behaviour.Lines() {
 		t.Run(string(line), func(t *testing.T) {
 			t.Parallel()
-			for n := range uint64(5) {
+			for _, n := range testenv.Some(t, []uint64{0, 1, 2, 3, 4}, 2) {
 				first := RunT(t, WithLine(line), WithDialer(unreachable), withCheapHashes())
 				random := rand.New(rand.NewPCG(n, 7))
 				for range 150 {

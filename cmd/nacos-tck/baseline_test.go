@@ -19,6 +19,7 @@ func withStoredSelection(args ...string) []string {
 }
 
 func TestAnUnusableBaselineIsRefusedBeforeTheRunConnects(t *testing.T) {
+	t.Parallel()
 	server := "http://" + testenv.ClosedAddress(t)
 	for says, baseline := range map[string]string{
 		"found an empty name":                    "",

@@ -79,8 +79,9 @@ func TestBench(t *testing.T) {
 
 // TestBenchLeavesNothing: a server of the user has no services of the test when it has ended, for each release line.
 func TestBenchLeavesNothing(t *testing.T) {
+	t.Parallel()
 	small := smallScenario(t, "register/http", "register/grpc", "churn/http", "register-batch/grpc")
-	for _, line := range []string{"2.5", "3.0", "3.2"} {
+	for _, line := range testenv.Some(t, []string{"2.5", "3.0", "3.2"}, 1) {
 		t.Run(line, func(t *testing.T) {
 			server, err := embedded.Start(embedded.Options{Line: line})
 			if err != nil {
@@ -157,6 +158,7 @@ func TestBenchGateRunsTheTest(t *testing.T) {
 
 // TestBenchOfServerThatRefuses: the error says that the server is the cause.
 func TestBenchOfServerThatRefuses(t *testing.T) {
+	t.Parallel()
 	server, err := embedded.Start(embedded.Options{Line: "2.5"})
 	if err != nil {
 		t.Fatal(err)
@@ -224,6 +226,7 @@ func TestBenchWithOfficialClient(t *testing.T) {
 
 // TestInterruptedBenchLeavesNothing: after Ctrl-C, the services of the test are removed too.
 func TestInterruptedBenchLeavesNothing(t *testing.T) {
+	t.Parallel()
 	server, err := embedded.Start(embedded.Options{Line: "2.5"})
 	if err != nil {
 		t.Fatal(err)

@@ -12,6 +12,7 @@ import (
 
 // TestClientFromRunToReports uses the built-in SDK, which cannot register a persistent instance on line 3.2.
 func TestClientFromRunToReports(t *testing.T) {
+	t.Parallel()
 	const finding = "The client cannot register a persistent instance"
 	out := filepath.Join(t.TempDir(), "results")
 	known := filepath.Join(t.TempDir(), "known.yaml")

@@ -22,6 +22,7 @@ var (
 // TestDocumentedCommands parses the commands of all pages and help texts, without running them.
 func TestDocumentedCommands(t *testing.T) {
 	testenv.Repetitive(t)
+	t.Parallel()
 	found := 0
 	check := func(where, code string, whole bool) {
 		code = strings.ReplaceAll(code, "\\\n", " ")

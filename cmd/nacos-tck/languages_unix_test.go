@@ -31,7 +31,7 @@ func TestGuidesOfOtherLanguages(t *testing.T) {
 		t.Fatal(err)
 	}
 	directory := t.TempDir()
-	env := commandEnv(t)
+	env := append(commandEnv(t), "JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC") // for a cheaper start of Java
 	for _, c := range []struct{ language, needs, command, file string }{
 		{"python", "python3", "python3", "guide.py"}, {"js", "node", "node", "guide.mjs"}, {"java", "javac", "java", "Guide.java"},
 	} {

@@ -9,6 +9,7 @@ import (
 )
 
 func TestListOfPlan(t *testing.T) {
+	t.Parallel()
 	for _, test := range []struct{ args, runs, leftOut string }{
 		{"list", "heartbeat\n", "its tier is strict; --tier strict runs it\n"},
 		{"list --line 3.0 --all", "takes about 4m", "does not apply to line 3.0\n"},
@@ -26,6 +27,7 @@ func TestListOfPlan(t *testing.T) {
 }
 
 func TestListsSayWhatNoRunHasConfirmed(t *testing.T) {
+	t.Parallel()
 	for _, test := range []struct{ args, has, lacks string }{
 		{"defects --line 3.2.0", "The manual says that 3.2.4 fixes it; no run has confirmed that.", "form-lost-in-distro-filter"},
 		{"defects --line 3.2", "form-lost-in-distro-filter", "list-without-cluster-incomplete"},
@@ -40,6 +42,7 @@ func TestListsSayWhatNoRunHasConfirmed(t *testing.T) {
 }
 
 func TestListOfDefects(t *testing.T) {
+	t.Parallel()
 	text, encoded := run(t, "list", "defects"), run(t, "list", "defects", "--json")
 	text.check(t, reports.ExitExpected)
 	var defects []struct{ ID, Command, Untested string }

@@ -18,7 +18,7 @@ func TestReleasedEventLogsKeepTheirVerdicts(t *testing.T) {
 	testenv.Repetitive(t)
 	t.Parallel()
 	for _, kind := range []string{"conformance", "chaos", "upgrade"} {
-		eachReleased(t, kind, func(t *testing.T, dir string) {
+		someReleased(t, kind, 1, func(t *testing.T, dir string) {
 			g := NewWithT(t)
 			old, err := reports.ReadRun(dir)
 			g.Expect(err).To(Succeed())

@@ -24,12 +24,7 @@ func TestReleasedDefaultRunsStillPass(t *testing.T) {
 	testenv.Repetitive(t)
 	t.Parallel()
 
-	sample := releases
-	if testing.Short() {
-		sample = []released{releases[testenv.Sample(t).IntN(len(releases))]}
-	}
-
-	for _, r := range sample {
+	for _, r := range testenv.Some(t, releases, 1) {
 		t.Run(r.commit, func(t *testing.T) {
 			g := NewWithT(t)
 			log := r.defaultRun(g)

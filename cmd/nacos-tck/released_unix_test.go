@@ -20,6 +20,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/checkid"
 	"github.com/nacos-tck/nacos-tck/internal/launch/archive"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 // released is a commit whose binary has printed and written what is in its folder of testdata; see the README there.
@@ -66,6 +67,14 @@ func eachReleaseWith(t *testing.T, name string, test func(t *testing.T, r releas
 // eachReleased runs a subtest with a copy of a file or directory of each release that has it.
 func eachReleased(t *testing.T, name string, test func(t *testing.T, path string)) {
 	eachReleaseWith(t, name, func(t *testing.T, r released) { test(t, r.file(t, name)) })
+}
+
+// someReleased is eachReleased for a sample of the releases.
+func someReleased(t *testing.T, name string, size int, test func(t *testing.T, path string)) {
+	withItem := slices.DeleteFunc(slices.Clone(releases), func(r released) bool { return !slices.Contains(r.items, name) })
+	for _, r := range testenv.Some(t, withItem, size) {
+		t.Run(r.commit+"/"+name, func(t *testing.T) { test(t, r.file(t, name)) })
+	}
 }
 
 // file returns a copy of a file or directory that the release wrote.

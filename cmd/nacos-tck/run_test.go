@@ -112,7 +112,7 @@ func TestWrongUse(t *testing.T) {
 		{"conformance --process x{port} --grpc h:1", "gets its port as {grpc-port}"},
 		{"conformance --grpc h:1", "--grpc: expected a server that it belongs to"},
 		{"conformance --expectations " + file + ".none", "no such file"},
-		{"conformance --expectations " + file, file + ":1: expected some of the keys about, accepted, catalogue, known, target, unsupported"},
+		{"conformance --expectations " + file, file + ":1: expected some of the keys about, accepted, catalogue, format, known, target, unsupported"},
 		{"conformance --expectations " + writeFile(t, "known:\n- checks: [a]\n  reason: x\n  lnk: y\n"), `:4: known[0]: expected one of the keys checks, codes, link, mayPass, reason, symptoms, verdict, found "lnk"`},
 		{"conformance --write-expectations " + file, "expected a file that does not exist"},
 		{"conformance --write-expectations " + file + "/none/x", "not a directory: name another"},
@@ -297,6 +297,7 @@ func TestInterruptLeavesAValidReport(t *testing.T) {
 }
 
 func TestInterruptBeforeTheRun(t *testing.T) {
+	t.Parallel()
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	runIn(ctx, t, "conformance", "--process", "sleep 60 # {port}", "--out", t.TempDir()).check(t, reports.ExitInterrupted, "before the run began")
@@ -354,6 +355,7 @@ func TestExpectationsAreWrittenAndMet(t *testing.T) {
 }
 
 func TestLists(t *testing.T) {
+	t.Parallel()
 	for _, name := range []string{"requirements", "checks", "timelines", "mutants", "lines"} {
 		t.Run(name, func(t *testing.T) {
 			text := run(t, "list", name)

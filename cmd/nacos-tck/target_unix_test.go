@@ -20,10 +20,11 @@ import (
 // TestEveryEndOfARunRestoresTheServer ends a run while it has the beat check of the whole server off.
 func TestEveryEndOfARunRestoresTheServer(t *testing.T) {
 	testenv.Repetitive(t)
+	t.Parallel()
 	signal := func(s syscall.Signal) func(*exec.Cmd, io.Closer) {
 		return func(c *exec.Cmd, _ io.Closer) { _ = c.Process.Signal(s) }
 	}
-	for name, test := range map[string]struct {
+	ends := map[string]struct {
 		end  func(c *exec.Cmd, output io.Closer)
 		code int
 	}{
@@ -32,7 +33,11 @@ func TestEveryEndOfARunRestoresTheServer(t *testing.T) {
 		"closed terminal": {signal(syscall.SIGHUP), reports.ExitInterrupted},
 		"closed output":   {func(_ *exec.Cmd, output io.Closer) { output.Close() }, reports.ExitInterrupted},
 		"kill -9":         {signal(syscall.SIGKILL), -1},
-	} {
+	}
+	oneSignal := testenv.Some(t, []string{"Ctrl-C", "SIGTERM", "closed terminal"}, 1)
+
+	for _, name := range append(oneSignal, "closed output", "kill -9") {
+		test := ends[name]
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			server, err := embedded.Start(embedded.Options{Line: "2.5"})
@@ -85,6 +90,7 @@ func TestEveryEndOfARunRestoresTheServer(t *testing.T) {
 
 // TestEveryEndOfARunEndsItsServer ends a run on a server that it started with --process.
 func TestEveryEndOfARunEndsItsServer(t *testing.T) {
+	t.Parallel()
 	for name, signal := range map[string]syscall.Signal{"closed terminal": syscall.SIGHUP, "kill -9": syscall.SIGKILL} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -7,6 +7,7 @@ package main
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -25,15 +26,23 @@ func TestWholeRunsInVirtualTime(t *testing.T) {
 	protected := writeFile(t, `
 snapshot: {time: "2025-01-01T00:00:00Z", nodes: [{address: "db:8848", version: 1.4.8}], anonymous: {read configurations: refused}}
 configs: [{dataId: a, content: x}, {dataId: "a b", content: x}]`)
-	for _, c := range []struct {
+
+	type wholeRun struct {
 		args string
 		code int
 		says []string
 		// runbook is in that file.
 		runbook string
-	}{
-		{args: "chaos run restart --line 1.4", says: []string{"PASSED"}},
+	}
+	chaos := []wholeRun{{args: "chaos run restart --line 1.4", says: []string{"PASSED"}}}
+	passing := []wholeRun{
 		{args: "upgrade --from 1.4 --to 2.0", says: []string{"1.4.8 → 2.0.4, 3 of 3 nodes. Kept: 3 persistent instances", "Runbook: runbook.md"}},
+		{
+			args: "upgrade --from 1.4 --to 1.4 --nodes 1 --snapshot " + protected, runbook: "ADMIN=nacos",
+			says: []string{"Kept: 1 configuration, 1 user", "did not get them: 1 configuration.", "Not written: configuration a b: the server answers"},
+		},
+	}
+	failing := []wholeRun{
 		{
 			args: "upgrade --from 1.4 --via 2.0 --to 2.5 --nodes 1 --rollback --snapshot " + data, code: reports.ExitFailed,
 			says:    []string{"1.4.8 → 2.0.4 → 2.5.1 → back to 2.0.4", "Lost: 1 of 1 persistent instance.", "127.32.0.1:9 of mine"},
@@ -43,11 +52,9 @@ configs: [{dataId: a, content: x}, {dataId: "a b", content: x}]`)
 			args: "upgrade --from 1.4 --to 2.5 --nodes 1 --snapshot " + chinese, code: reports.ExitFailed,
 			runbook: "configuration 订单: Param 'dataId' is illegal",
 		},
-		{
-			args: "upgrade --from 1.4 --to 1.4 --nodes 1 --snapshot " + protected, runbook: "ADMIN=nacos",
-			says: []string{"Kept: 1 configuration, 1 user", "did not get them: 1 configuration.", "Not written: configuration a b: the server answers"},
-		},
-	} {
+	}
+
+	for _, c := range slices.Concat(chaos, testenv.Some(t, passing, 1), testenv.Some(t, failing, 1)) {
 		t.Run(c.args, func(t *testing.T) {
 			out := t.TempDir()
 			synctest.Test(t, func(t *testing.T) {

@@ -52,12 +52,16 @@ func withoutItem(t *testing.T, kind snapshot.Kind) snapshot.Snapshot {
 // onEachKind runs a test for each kind of item that a restore writes, on the oldest and newest lines of each API.
 func onEachKind(t *testing.T, test func(*testing.T, snapshot.Kind, behaviour.Line)) {
 	notWritten := []snapshot.Kind{snapshot.Ephemeral, snapshot.Service, snapshot.Access}
-	for _, kind := range snapshot.Kinds() {
+	lines := []behaviour.Line{"1.4", "2.5", "3.2"}
+	shifts := testenv.Some(t, []int{0, 1, 2}, 1) // a sample still has every kind and every line
+
+	for i, kind := range snapshot.Kinds() {
 		if slices.Contains(notWritten, kind) {
 			continue
 		}
 
-		for _, line := range []behaviour.Line{"1.4", "2.5", "3.2"} {
+		for _, shift := range shifts {
+			line := lines[(i+shift)%len(lines)]
 			t.Run(fmt.Sprint(kind, " on ", line), func(t *testing.T) { test(t, kind, line) })
 		}
 	}
@@ -117,9 +121,11 @@ func TestARestoreKeepsWhatOthersWriteWhicheverReadFails(t *testing.T) {
 	})
 }
 
+var routeOfDeployment = regexp.MustCompile(`/(core/cluster|server/state|core/state|upgrade|ops/derby|health)`)
+
 // isOfData is false for the requests that examine the deployment.
 func isOfData(request string) bool {
-	return !regexp.MustCompile(`/(core/cluster|server/state|core/state|upgrade|ops/derby|health)`).MatchString(request)
+	return !routeOfDeployment.MatchString(request)
 }
 
 func TestARestoreNamesWhatItKeeps(t *testing.T) {

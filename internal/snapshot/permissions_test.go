@@ -30,8 +30,16 @@ import (
 const password = "secret"
 
 func onEachPairOfLines(t *testing.T, test func(t *testing.T, g *WithT, from, to behaviour.Line)) {
-	for _, from := range fixtures.Lines() {
-		for _, to := range fixtures.Lines() {
+	lines := fixtures.Lines()
+	distances := make([]int, len(lines))
+	for i := range distances {
+		distances[i] = i
+	}
+
+	// Each distance has every line once as the source, and once as the target.
+	for _, distance := range testenv.Some(t, distances, 2) {
+		for i, from := range lines {
+			to := lines[(i+distance)%len(lines)]
 			t.Run(from+" to "+to, func(t *testing.T) {
 				t.Parallel()
 				synctest.Test(t, func(t *testing.T) { test(t, NewWithT(t), behaviour.Line(from), behaviour.Line(to)) })

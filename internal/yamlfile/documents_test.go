@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 type nested struct {
@@ -98,11 +100,16 @@ func TestSyntaxErrorsNameTheirLine(t *testing.T) {
 
 func TestNoPrefixOfAValidFileIsRefused(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 4))
+	var files [][]byte
 	for i := range 1000 {
 		file := []byte(randomFile(random))
 		if i%10 == 0 {
 			file = []byte(encodeUTF16("\ufeff"+string(file), i%20 == 0))
 		}
+		files = append(files, file)
+	}
+
+	for _, file := range testenv.Some(t, files, 150) {
 		_, invalid := Decode("f", file, &nested{})
 		for n := 4; n <= len(file); n++ {
 			if err := CheckPrefix("f", file[:n], &nested{}); err != nil && invalid == nil {

@@ -53,6 +53,7 @@ func TestRecordings(t *testing.T) {
 		return
 	}
 	declared := readDeclared(t)
+	sample := someLines(t, library)
 	var summary summary
 	t.Run("replay", func(t *testing.T) {
 		for _, version := range library.followed() {
@@ -60,7 +61,7 @@ func TestRecordings(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if selected(*lines, lineOf(version)) {
+			if slices.Contains(sample, lineOf(version)) {
 				replay(t, &summary, library, declared, version, b, library.Recorded(version, selection))
 			}
 		}
@@ -73,6 +74,17 @@ func TestRecordings(t *testing.T) {
 		t.Errorf("divergences.yaml: %s: remove it", text)
 	}
 	summary.print(t)
+}
+
+// someLines returns a sample of the selected lines. It takes whole lines, because a declaration can hold for any version of one.
+func someLines(t *testing.T, library *Library) []string {
+	var all []string
+	for _, version := range library.followed() {
+		if selected(*lines, lineOf(version)) && slices.Contains(library.Versions(), version) {
+			all = append(all, lineOf(version))
+		}
+	}
+	return testenv.Some(t, slices.Compact(all), 3)
 }
 
 // replay compares the reference server with the recordings of a version.
