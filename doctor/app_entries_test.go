@@ -7,6 +7,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/doctor"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -30,6 +31,7 @@ func serverWith(t *testing.T, configs ...seed.Config) *refserver.Server {
 }
 
 func TestDataIDIsLookedUpAsItsEntrySays(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	const (
 		own   = "spring.cloud.nacos.config."

@@ -14,7 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/report"
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
-	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench"
+	benchcommand "github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
@@ -187,7 +187,7 @@ func TestBenchParts(t *testing.T) {
 func TestNacosBench(t *testing.T) {
 	testenv.Repetitive(t)
 	t.Parallel()
-	for _, api := range bench.NacosBenchAPIs {
+	for _, api := range benchcommand.NacosBenchAPIs {
 		t.Run(api, func(t *testing.T) {
 			out := t.TempDir()
 			r := checkBench(t, out, run(t, "bench", "nacos-bench", "--perfApi="+api, "-perfTps", "100", "-perfTime=1", "--nacosClientCount=50",
