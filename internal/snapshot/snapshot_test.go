@@ -63,6 +63,10 @@ func parse(t testing.TB, text string) snapshot.Snapshot {
 }
 
 func start(t *testing.T, line behaviour.Line, s snapshot.Snapshot, options ...refserver.Option) []*fixtures.Target {
+	var open refserver.Authentication
+	open.CheapHashes = true
+	options = append([]refserver.Option{refserver.WithAuthentication(open)}, options...)
+
 	network := &memnet.Network{}
 	server := refserver.RunT(t, append(options, refserver.WithLine(line), refserver.WithMemoryNetwork(network), refserver.WithSeed(s.Seed))...)
 	settle()

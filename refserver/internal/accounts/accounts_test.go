@@ -36,7 +36,7 @@ func newDirectory(t testing.TB, line behaviour.Line) (*Directory, *clock.Clock) 
 	}
 	c := clock.New(nil)
 	t.Cleanup(c.Close)
-	d, err := New(b.Auth, Settings{Open: true, Admin: true, Console: true, Secret: secret, IdentityKey: "k", IdentityValue: "v"}, c)
+	d, err := New(b.Auth, Settings{Open: true, Admin: true, Console: true, Secret: secret, IdentityKey: "k", IdentityValue: "v", CheapHashes: true}, c)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -344,7 +344,14 @@ func TestThePasswordOfTheDefaultAdministratorAgreesWithItsHash(t *testing.T) {
 }
 
 func TestHashesHaveTheCostOfRealServersByDefault(t *testing.T) {
-	d, _ := newDirectory(t, "2.5")
+	b, _ := behaviour.ForLine("2.5")
+	c := clock.New(nil)
+	t.Cleanup(c.Close)
+	d, err := New(b.Auth, Settings{}, c)
+	if err != nil {
+		t.Fatal(err)
+	}
+
 	if hash, err := d.hash("secret"); err != nil || !strings.HasPrefix(hash, "$2a$10$") {
 		t.Errorf("expected a hash with the cost 10, found %q, %v", hash, err)
 	}

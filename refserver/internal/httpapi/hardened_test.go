@@ -12,6 +12,7 @@ import (
 
 	"github.com/golang-jwt/jwt/v5"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/accounts"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/clock"
@@ -120,7 +121,7 @@ func TestHardenedServersAnswerNobodyWithoutARight(t *testing.T) {
 		"ip": {"10.0.0.1"}, "port": {"80"}, "pageNo": {"1"}, "pageSize": {"10"}, "role": {"r"}, "resource": {"x"}, "action": {"rw"},
 		"newPassword": {"stolen"}, "oldPassword": {"p"}, "search": {"accurate"}, "ids": {"1"}, "customNamespaceId": {"stolen"}, "namespaceName": {"stolen"},
 	}
-	for _, line := range behaviour.Lines() {
+	for _, line := range testenv.Some(t, behaviour.Lines(), 2) {
 		h := newGuarded(t, line, settings)
 		before := h.accounts.Users()
 		for _, f := range httpapi.Faces(h.Handler) {

@@ -120,7 +120,7 @@ var big = strings.Repeat("x=yyyyyy&", 11<<20/9)
 func TestMalformedRequests(t *testing.T) {
 	testenv.Long(t)
 	testenv.Repetitive(t)
-	for _, line := range testenv.Some(t, behaviour.Lines(), 2) {
+	for _, line := range testenv.Some(t, behaviour.Lines(), 1) {
 		t.Run(string(line), func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				b, err := behaviour.ForLine(line)

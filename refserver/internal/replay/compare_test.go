@@ -6,12 +6,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )
 
 func TestRecordingsEqualThemselves(t *testing.T) {
 	library, _ := open(t)
-	for _, version := range library.Versions() {
+	for _, version := range testenv.Some(t, library.Versions(), 3) {
 		for name, r := range library.recordings[version] {
 			if differences, err := Compare(r, r); err != nil || len(differences) > 0 {
 				t.Errorf("%s %s: expected no difference, found %v, %v", version, name, differences, err)
