@@ -30,8 +30,7 @@ ifdef PKG
 else
 	@verify \
 		'tests=$(QUICK) $(PARALLEL) $(call except,$(GINKGO))' \
-		'Ginkgo specs=$(GO) $(TEST) $(GINKGO)' \
-		'development tools=$(GO) -C tools $(TEST) ./...'
+		'Ginkgo specs=$(GO) $(TEST) $(GINKGO)'
 endif
 
 .PHONY: test-all
@@ -50,8 +49,9 @@ check-tests: $(BIN)/verify ## Run the race detector and the longest tests; needs
 		'longest tests=$(GO) $(TEST) -short $(PACKAGES) $(PARALLEL) -run ^$(LONG)$$ $(LONG_PACKAGES)'
 
 .PHONY: check-source
-check-source: $(BIN)/verify $(BIN)/.built ## Run the linters, and check generated files and the Go API
+check-source: $(BIN)/verify $(BIN)/.built ## Run the linters and the tests of the development tools, and check generated files and the Go API
 	@verify \
+		'development tools=$(GO) -C tools $(TEST) ./...' \
 		'vet, lint and format=make --no-print-directory lint' \
 		'generated files=make --no-print-directory check-generated' \
 		'compatibility of the Go API=make --no-print-directory check-api'
