@@ -2,6 +2,8 @@ package client
 
 import (
 	"context"
+	"errors"
+	"io"
 	"net/http"
 	"strings"
 	"sync"
@@ -101,11 +103,12 @@ func (c *Connection) Send(v any) error {
 	return c.conn.Send(v)
 }
 
-// SendRaw sends a body as any payload type on the stream.
+// SendRaw sends a body as any payload type on the stream. If the server has ended the stream, the scenario goes on, so that
+// the verdict does not depend on how soon the client learns of the end.
 func (c *Connection) SendRaw(payloadType, body string) {
 	if c.conn != nil {
 		err := c.conn.SendRaw(payloadType, []byte(body))
-		c.session.Require(err == nil, "an open stream is needed: %v", err)
+		c.session.Require(err == nil || errors.Is(err, io.EOF), "an open stream is needed: %v", err)
 	}
 }
 
