@@ -1,7 +1,6 @@
 package sweep
 
 import (
-	"fmt"
 	"maps"
 	"net/http"
 	"regexp"
@@ -14,7 +13,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
-	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -56,7 +54,7 @@ func checkStateAfterCases(t *testing.T, s *Sweep, line string, cases []*testCase
 		"publish", "publish namespace=public", "publish namespace= group=DEFAULT_GROUP dataId=tck-c_billing", "create-namespace",
 		"create-user username={holder}", "create-role role={heldRole}", "create-permission", "register namespace=public ephemeral=false",
 	}))
-	before := storedState(server)
+	before := protected.StoredState(server)
 
 	target.Undo = undo.NewLog(t.Name())
 	cleaner := fixtures.NewCleaner(t.Context(), 0, target)
@@ -68,7 +66,7 @@ func checkStateAfterCases(t *testing.T, s *Sweep, line string, cases []*testCase
 	t.Log(len(cases), "cases:", cleanup.Notes())
 
 	time.Sleep(5 * time.Minute) // in virtual time, until empty services have expired
-	after := storedState(server)
+	after := protected.StoredState(server)
 	for _, item := range before {
 		if !slices.Contains(after, item) {
 			t.Errorf("the run has deleted the %s", item)
@@ -117,30 +115,3 @@ func TestAServiceInABlankNamespaceIsListed(t *testing.T) {
 
 // undeletable matches the items that Nacos creates, and that no request deletes.
 var undeletable = regexp.MustCompile(`^user " ?"|^gray release .*("tag_[^"]{13,}"|a,b@@\*)`)
-
-// storedState returns a line for each item of a server.
-func storedState(server *refserver.Server) (items []string) {
-	add := func(kind api.Item, name any) { items = append(items, fmt.Sprintf("%s %q", kind, name)) }
-	for _, c := range server.Configs() {
-		add(api.ConfigItem, c.Key)
-	}
-	for _, gray := range server.GrayConfigs() {
-		add("gray release", []any{gray.Key, gray.Name})
-	}
-	for _, n := range server.Namespaces() {
-		add(api.NamespaceItem, []string{n.ID, n.Name})
-	}
-	for _, service := range server.Services() {
-		add(api.ServiceItem, []any{service.Key, fmt.Sprint(len(server.Instances(service.Key)), " instances")})
-	}
-	for _, user := range server.Users() {
-		add("user", user.Name)
-	}
-	for _, role := range server.Roles() {
-		add("role", role)
-	}
-	for _, permission := range server.Permissions() {
-		add("permission", permission)
-	}
-	return items
-}
