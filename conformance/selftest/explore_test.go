@@ -106,7 +106,7 @@ const short = 5 * time.Second
 
 func TestExplorationOfEqualServersPasses(t *testing.T) {
 	testenv.Long(t)
-	for _, line := range []string{"1.4", lineWithV3} {
+	for _, line := range testenv.Some(t, []string{"1.4", lineWithV3}, 1) {
 		t.Run(line, func(t *testing.T) {
 			run := exploring(line, short).run(t)
 			expectExit(t, run, reports.ExitExpected)
@@ -151,8 +151,9 @@ func TestExplorationOfSlowServersFindsNothing(t *testing.T) {
 
 func TestExplorationOfStubsDoesNotPass(t *testing.T) {
 	testenv.Long(t)
+	names := testenv.Some(t, []string{"closed port", "ok", "500", "gRPC success without content"}, 1)
 	for _, s := range stubs {
-		if !slices.Contains([]string{"closed port", "ok", "500", "gRPC success without content"}, s.name) {
+		if !slices.Contains(names, s.name) {
 			continue
 		}
 		t.Run(s.name, func(t *testing.T) {
@@ -239,7 +240,8 @@ func TestExplorationLeavesNothingOnAUsersServer(t *testing.T) {
 	interrupted.interruptAfter = 2500 * time.Millisecond
 	unreadable := exploring("2.2", short)
 	unreadable.Files = []string{sequenceFile(t, "{do: publish, api: v1, with: {namespace: public}}")}
-	for name, x := range map[string]exploration{"complete": exploring(line, short), "interrupted": interrupted, "unreadable": unreadable} {
+	explorations := map[string]exploration{"complete": exploring(line, short), "interrupted": interrupted, "unreadable": unreadable}
+	for name, x := range someOf(t, explorations, 1) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			var server *embedded.Source

@@ -120,11 +120,7 @@ func overHTTP(root, route string) string {
 // TestOneCauseIsFewFindings changes the responses in a recording of the reference server, which costs much less than a run.
 func TestOneCauseIsFewFindings(t *testing.T) {
 	testenv.Long(t)
-	chosen := testenv.Sample(t).IntN(8)
-	for i, c := range slices.Concat(wrongTexts(), missingProperties(), missingReads()) {
-		if testing.Short() && i%8 != chosen {
-			continue
-		}
+	for _, c := range testenv.Some(t, slices.Concat(wrongTexts(), missingProperties(), missingReads()), 3) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			checkFindings(t, c.evaluate(t, recordLine(t, c.line)), c.title)
@@ -150,7 +146,7 @@ func TestMissingDetailsAreNoFindingAboutLetterCase(t *testing.T) {
 // TestMissingWriteIsFewFindings needs runs, because the later steps depend on a write.
 func TestMissingWriteIsFewFindings(t *testing.T) {
 	testenv.Long(t)
-	for _, c := range []struct{ line, route, area string }{
+	writes := []struct{ line, route, area string }{
 		{line, "POST /v1/ns/instance", "lifecycle,heartbeat,discovery,metadata"},
 		{line, "PUT /v1/ns/instance/beat", "heartbeat,protection"},
 		{line, "POST /v1/cs/configs/listener", "config"},
@@ -158,7 +154,8 @@ func TestMissingWriteIsFewFindings(t *testing.T) {
 		{lineWithV3, "DELETE /v3/client/ns/instance", "lifecycle,service"},
 		{line, "SubscribeServiceRequest", "push,selection,lifecycle"},
 		{line, "ConfigPublishRequest", "config"},
-	} {
+	}
+	for _, c := range testenv.Some(t, writes, 1) {
 		t.Run(c.route, func(t *testing.T) {
 			t.Parallel()
 			hide := behaviour.Rewrite{When: `^` + c.route, Old: `^` + c.route, New: "NoSuchRequest"}

@@ -61,15 +61,16 @@ func damages(timeline, step string) []damage {
 // it reads, and no damage may cause an internal error.
 func TestDamagedHistoriesChangeVerdicts(t *testing.T) {
 	testenv.Long(t)
-	for _, on := range provingLines {
+	// The first line proves most checks.
+	for _, on := range slices.Concat(provingLines[:1], testenv.Some(t, provingLines[1:], 1)) {
 		t.Run(on, func(t *testing.T) {
 			t.Parallel()
 			clean := recordLine(t, on)
 			checks := map[string][]engine.Check{} // by scenario
-			for _, check := range allChecks(t, on) {
-				if !check.Rule.Applies || provingLine(check.ID) != on || slices.Contains(check.Labels, suites.LabelSDK) {
-					continue
-				}
+			proven := slices.DeleteFunc(allChecks(t, on), func(check engine.Check) bool {
+				return !check.Rule.Applies || provingLine(check.ID) != on || slices.Contains(check.Labels, suites.LabelSDK)
+			})
+			for _, check := range testenv.Some(t, proven, 30) {
 				for _, scenario := range check.Scenarios {
 					checks[scenario] = append(checks[scenario], check)
 				}

@@ -54,10 +54,11 @@ func recordChecks(t *testing.T, e embedded.Options, chosen engine.Options) (log 
 
 // TestEveryMutantIsKilled runs the areas of the checks that a mutant names against it. These checks must fail for the
 // reason that it names. No other MUST check of the areas may fail, except those in MayAlsoFail.
-// With -short, the other checks run only against every tenth mutant.
+// With -short, a sample of the mutants runs, and the other checks run only against every tenth of them.
 func TestEveryMutantIsKilled(t *testing.T) {
 	testenv.Long(t)
-	for i, mutant := range mutants.All() {
+	all := mutants.All()
+	for i, mutant := range testenv.Some(t, all, len(all)/6) {
 		t.Run(mutant.ID, func(t *testing.T) {
 			t.Parallel()
 			checkMutant(t, mutant, !testing.Short() || i%10 == 0)

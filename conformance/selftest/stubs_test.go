@@ -65,7 +65,7 @@ func TestNoMustPassesOnStubServers(t *testing.T) {
 	if testing.Short() {
 		lines = []string{lineWithV3} // it has all APIs
 	}
-	for _, s := range stubs {
+	for _, s := range testenv.Some(t, stubs, 1) {
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) {

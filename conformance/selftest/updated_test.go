@@ -25,14 +25,15 @@ import (
 func TestServersWithoutV1GetVerdicts(t *testing.T) {
 	testenv.Long(t)
 	const lineWithoutV1 = "3.2"
-	for name, start := range map[string]func(t *testing.T) fixtures.Source{
+	servers := map[string]func(t *testing.T) fixtures.Source{
 		"line 3.2": func(t *testing.T) fixtures.Source { return startInMemory(t, lineWithoutV1) },
 		"line 3.0 behind a proxy": func(t *testing.T) fixtures.Source {
 			target := behindProxy(t, *startInMemory(t, lineWithV3).Target(), "/v1/", "/v2/")
 			target.Line = lineWithoutV1
 			return fixtures.NewRemote(&target)
 		},
-	} {
+	}
+	for name, start := range someOf(t, servers, 1) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) {

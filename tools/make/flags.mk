@@ -40,7 +40,7 @@ VIRTUAL := ./bench ./chaos ./clients/internal/selftest ./conformance/selftest ./
 	./conformance/internal/sweep ./internal/test/compat/... ./internal/test/matrix/... ./refserver/internal/replay
 # These start no goroutines.
 SEQUENTIAL := ./bench/compare ./bench/history ./bench/merge ./bench/report ./bench/result ./bench/scenario ./chaos/invariant \
-	./chaos/scenario ./conformance/internal/components ./conformance/match ./conformance/requirements ./docs \
+	./chaos/scenario ./conformance/match ./conformance/requirements ./docs \
 	./internal/test/architecture ./internal/launch/archive ./cmd/nacos-tck/internal/bench/benchdiff ./internal/mutants ./internal/spring ./internal/yamlfile \
 	./doctor/internal/app/... ./internal/redact ./internal/upgrade/runbook ./refserver/behaviour/...
 # The official Go client replaces its connection without a lock.

@@ -12,7 +12,7 @@ import (
 
 func TestReferenceServerAnswersAsTheReleases(t *testing.T) {
 	testenv.Repetitive(t)
-	for _, line := range recordedLines() {
+	for _, line := range testenv.Some(t, recordedLines(), 3) {
 		t.Run(line, func(t *testing.T) {
 			s := fullSweep(line)
 			var cases []*testCase

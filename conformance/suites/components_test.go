@@ -1,5 +1,4 @@
-// Package components generates the page that says which requirements cover each component of Nacos.
-package components
+package suites_test
 
 import (
 	"fmt"
@@ -13,7 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/test/golden"
 )
 
-const header = `<!-- Generated from conformance/internal/components/components.yaml. Change that file, then run: make generate -->
+const header = `<!-- Generated from conformance/suites/components.yaml. Change that file, then run: make generate -->
 
 # Components of Nacos
 
@@ -30,7 +29,7 @@ type component struct {
 	Rest         string   `yaml:"rest"`
 }
 
-func TestPageIsCurrent(t *testing.T) {
+func TestPageOfComponentsIsCurrent(t *testing.T) {
 	text, err := os.ReadFile("components.yaml")
 	if err != nil {
 		t.Fatal(err)
@@ -51,7 +50,7 @@ func TestPageIsCurrent(t *testing.T) {
 		}
 		fmt.Fprintf(&page, "| %s | %s | %s |\n", c.Name, strings.Join(links, ", "), c.Rest)
 	}
-	golden.Check(t, "../../../docs/reference/components.md", []byte(page.String()))
+	golden.Check(t, "../../docs/reference/components.md", []byte(page.String()))
 }
 
 // link leads to the page of the area that has the requirement, or whose ids begin so.

@@ -1,4 +1,4 @@
-package heartbeat_test
+package suites_test
 
 import (
 	"fmt"
@@ -45,7 +45,7 @@ func answered(body string) suitestest.Recording {
 	return suitestest.Recording{}.Response("known", 1, 200, body)
 }
 
-func TestChecks(t *testing.T) {
+func TestHeartbeatChecks(t *testing.T) {
 	for name, test := range map[string]struct {
 		check   string
 		history suitestest.Recording

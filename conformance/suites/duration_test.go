@@ -1,4 +1,4 @@
-package heartbeat_test
+package suites_test
 
 import (
 	"slices"

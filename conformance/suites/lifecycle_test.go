@@ -1,4 +1,4 @@
-package lifecycle_test
+package suites_test
 
 import (
 	"fmt"
@@ -23,7 +23,7 @@ const (
 	other = "127.0.0.2:8080"
 )
 
-func TestChecks(t *testing.T) {
+func TestLifecycleChecks(t *testing.T) {
 	left := func() suitestest.Recording {
 		return suitestest.Recording{}.Value("instance", one).Value("other", other).
 			Reads("list", 0.25, 0, 1, view(one, other)).Response("before", 1, 200, view(one, other)).Response("deregister", 1.5, 200, "ok")
@@ -45,9 +45,9 @@ func TestChecks(t *testing.T) {
 		"answered":                   {"deregistration-answer.v1", left(), ""},
 		"answered for nothing":       {"deregistration-answer.v1", suitestest.Recording{}.Value("instance", one).Value("other", other).Response("before", 1, 200, "ok").Response("deregister", 1.5, 200, "ok"), "wrong-body"},
 		"refused":                    {"deregistration-answer.v1", append(left()[:len(left())-1], suitestest.Recording{}.Response("deregister", 1.5, 404, "no")...), "wrong-status"},
-		"silent client removed":      {"silent-client-removed.grpc", silence(27), ""},
-		"removed before it was due":  {"silent-client-removed.grpc", silence(12), "too-early"},
-		"removed much later":         {"silent-client-removed.grpc", silence(37), "too-late"},
+		"silent client removed":      {"silent-client-removed.grpc", expired(27), ""},
+		"removed before it was due":  {"silent-client-removed.grpc", expired(12), "too-early"},
+		"removed much later":         {"silent-client-removed.grpc", expired(37), "too-late"},
 		"empty service cleaned":      {"empty-service-cleaned.never-used", cleaned(61), ""},
 		"at the last moment":         {"empty-service-cleaned.never-used", cleaned(120), ""},
 		"cleaned while young":        {"empty-service-cleaned.never-used", cleaned(59), "too-early"},
@@ -63,8 +63,8 @@ func TestChecks(t *testing.T) {
 	}
 }
 
-// silence is the recording of a client that falls silent and is removed so many seconds later.
-func silence(gone float64) suitestest.Recording {
+// expired is the recording of a client that falls silent and is removed so many seconds later.
+func expired(gone float64) suitestest.Recording {
 	return suitestest.Recording{}.Value("instance", one).Reads("list", 0.25, 0, 1, view(one)).
 		Add(reports.KindMark, "a.silent", 1, nil).Reads("list", 0.25, 1.1, 1+gone, view(one)).Reads("list", 0.25, 1+gone, 1+gone+1, view())
 }
