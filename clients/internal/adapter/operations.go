@@ -84,9 +84,11 @@ func (c Capability) alternatives() (all []Capability) {
 
 // Kind returns the kind of client that the operations of a capability belong to, "" if there is no single kind.
 func (c Capability) Kind() Capability {
+	alternatives := c.alternatives()
+
 	var kinds []Capability
 	for _, o := range Operations {
-		if slices.Contains(c.alternatives(), o.Capability) {
+		if slices.Contains(alternatives, o.Capability) {
 			kinds = append(kinds, o.Kind)
 		}
 	}
