@@ -107,7 +107,7 @@ func TestInstancesOutliveALongTestWithFewHeartbeats(t *testing.T) {
 
 func TestAllLines(t *testing.T) {
 	testenv.Long(t)
-	for _, line := range []string{"2.0", "2.5", "3.0", "3.2"} {
+	for _, line := range testenv.Some(t, []string{"2.0", "2.5", "3.0", "3.2"}, 1) {
 		t.Run(line, func(t *testing.T) {
 			r := run(t, line, mix, nothing)
 			if r.Verdict.Value != result.Valid || r.Total.OK != 2000 || r.Stop != nil {

@@ -206,9 +206,15 @@ func comparisons(t *testing.T, baseline [2]*result.Run, s changedServer, metered
 func TestSlowServersFail(t *testing.T) {
 	testenv.Long(t)
 	baseline := measure(t, healthy)
+
+	metered := map[string]bool{}
 	for i, s := range slowServers {
+		metered[s.name] = i%2 == 0
+	}
+
+	for _, s := range testenv.Some(t, slowServers, 3) {
 		t.Run(s.name, func(t *testing.T) {
-			for command, c := range comparisons(t, baseline, s, i%2 == 0) {
+			for command, c := range comparisons(t, baseline, s, metered[s.name]) {
 				if c.Outcome() != compare.Worse || !strings.Contains(strings.Join(c.Reasons(), "\n"), s.cause) {
 					t.Errorf("%s: expected worse for %q, found %s: %q", command, s.cause, c.Outcome(), c.Reasons())
 				}
@@ -220,7 +226,7 @@ func TestSlowServersFail(t *testing.T) {
 func TestUnusualServersPass(t *testing.T) {
 	testenv.Long(t)
 	baseline := measure(t, healthy)
-	for _, s := range unusualServers {
+	for _, s := range testenv.Some(t, unusualServers, 1) {
 		t.Run(s.name, func(t *testing.T) {
 			for command, c := range comparisons(t, baseline, s, false) {
 				if c.Outcome() != compare.Same {

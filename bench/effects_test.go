@@ -58,11 +58,9 @@ var withoutProxy = map[string]string{
 // each kind. So a new operation is tested without a change here.
 func TestNoOperationPassesAServerThatDoesNothing(t *testing.T) {
 	testenv.Long(t)
-	for _, name := range operation.Names() {
-		if withoutProxy[name] != "" {
-			continue
-		}
+	names := slices.DeleteFunc(slices.Clone(operation.Names()), func(name string) bool { return withoutProxy[name] != "" })
 
+	for _, name := range testenv.Some(t, names, 8) {
 		t.Run(name, func(t *testing.T) {
 			for _, request := range requestsOf(t, name) {
 				shortcut, isKnown := shortcuts[request]

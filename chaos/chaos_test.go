@@ -67,7 +67,7 @@ func TestAHealthyClusterPassesEveryScenario(t *testing.T) {
 		scenarios = scenarios[:len(scenarios)/2]
 	}
 
-	for _, s := range scenarios {
+	for _, s := range testenv.Some(t, scenarios, 3) {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
 			run := simulate(t, threeNodes, s)
@@ -86,7 +86,7 @@ func TestAHealthyClusterPassesEveryScenario(t *testing.T) {
 func TestEveryLineAndSize(t *testing.T) {
 	testenv.Long(t)
 	sizes := map[string]int{"2.0": 5, "2.5": 1}
-	for _, line := range release.Lines() {
+	for _, line := range testenv.Some(t, release.Lines(), 1) {
 		servers := inprocess.Options{Nodes: cmp.Or(sizes[line], 3), Line: line}
 		t.Run(servers.Line, func(t *testing.T) {
 			t.Parallel()
@@ -111,7 +111,7 @@ func (ineffective) Inject(context.Context, cluster.Fault) (cluster.Undo, error) 
 func TestNothingPassesIfAFaultHasNoEffect(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	for _, name := range []string{"restart", "one-way", "delay"} {
+	for _, name := range testenv.Some(t, []string{"restart", "one-way", "delay"}, 1) {
 		run := simulate(t, threeNodes, shipped(t, name), func(o *chaos.Options) { o.Cluster = ineffective{o.Cluster} })
 		if run.Exit != reports.ExitInconclusive || run.Summary.Verdicts[reports.Pass] > 0 {
 			t.Error(console(run))

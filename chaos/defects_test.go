@@ -43,20 +43,26 @@ func TestOnlyTheKnownDefectsOfAReleaseAreExcused(t *testing.T) {
 	testenv.Long(t)
 	const effect = "never reaches the other nodes"
 	unchanged := func(*chaos.Options) {}
-	for name, c := range map[string]struct {
+	type testCase struct {
+		name            string
 		release, change func(*chaos.Options)
 		exit            int
 		isNamed         bool
-	}{
-		"the release":              {asRelease("2.5.1"), unchanged, reports.ExitExpected, true},
-		"with --defects":           {asRelease("2.5.1"), func(o *chaos.Options) { o.Defects = true }, reports.ExitFailed, true},
-		"the invariant is named":   {asRelease("2.5.1"), func(o *chaos.Options) { o.Select = []string{"chaos.any-node"} }, reports.ExitFailed, true},
-		"a release with the fix":   {asRelease("3.2.2"), unchanged, reports.ExitFailed, false},
-		"another server":           {unchanged, unchanged, reports.ExitFailed, false},
-		"the check does not run":   {asRelease("2.5.1"), func(o *chaos.Options) { o.Tiers = []string{"core"} }, reports.ExitExpected, false},
-		"an upgrade to the defect": {asRelease("2.0.4"), func(o *chaos.Options) { o.To = "2.5.1" }, reports.ExitExpected, true},
-	} {
-		t.Run(name, func(t *testing.T) {
+	}
+	passing := []testCase{
+		{"the release", asRelease("2.5.1"), unchanged, reports.ExitExpected, true},
+		{"the check does not run", asRelease("2.5.1"), func(o *chaos.Options) { o.Tiers = []string{"core"} }, reports.ExitExpected, false},
+		{"an upgrade to the defect", asRelease("2.0.4"), func(o *chaos.Options) { o.To = "2.5.1" }, reports.ExitExpected, true},
+	}
+	failing := []testCase{
+		{"with --defects", asRelease("2.5.1"), func(o *chaos.Options) { o.Defects = true }, reports.ExitFailed, true},
+		{"the invariant is named", asRelease("2.5.1"), func(o *chaos.Options) { o.Select = []string{"chaos.any-node"} }, reports.ExitFailed, true},
+		{"a release with the fix", asRelease("3.2.2"), unchanged, reports.ExitFailed, false},
+		{"another server", unchanged, unchanged, reports.ExitFailed, false},
+	}
+
+	for _, c := range slices.Concat(testenv.Some(t, passing, 1), testenv.Some(t, failing, 1)) {
+		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			run := simulate(t, threeNodes, shipped(t, "any-node"), c.release, func(o *chaos.Options) {
 				o.Tiers = nil

@@ -192,7 +192,7 @@ func TestEveryDefectDuringAFaultFails(t *testing.T) {
 
 	testenv.FixedSample().Shuffle(len(cases), func(i, j int) { cases[i], cases[j] = cases[j], cases[i] })
 	if testing.Short() {
-		cases = cases[:3]
+		cases = cases[:2]
 	}
 
 	for i, c := range cases {

@@ -32,10 +32,19 @@ func expectVerdict(t *testing.T, run *reports.Run, invariant string, verdict rep
 func TestEveryMutantFailsItsInvariant(t *testing.T) {
 	testenv.Long(t)
 	type B = behaviour.Behaviour
-	for _, m := range []struct {
+	type mutant struct {
 		name, scenario, invariant, code string
 		defect                          func(*B)
-	}{
+	}
+
+	// The tests of package invariant have no history that violates these invariants.
+	always := []mutant{
+		{"changes of other nodes reach no listener", "steady", "listeners", "stale", func(b *B) { b.Cluster.NotifiesRemoteChanges = false }},
+		{"members stay down", "steady", "members", "stale", func(b *B) {
+			b.Cluster.StartsUp, b.Cluster.ReportInitial, b.Cluster.DownReportPeriod = false, time.Hour, 0
+		}},
+	}
+	others := []mutant{
 		{"a minority accepts writes", "partition-leader", "majority", "no-majority", func(b *B) { b.Cluster.NeedsMajority = false }},
 		{"writes are lost in a restart", "kill-all", "configurations", "lost", func(b *B) { b.Cluster.KeepsLog = false }},
 		{"missed writes are never applied", "partition-leader", "persistent-instances", "lost", func(b *B) { b.Cluster.AppliesMissedWrites = false }},
@@ -56,17 +65,15 @@ func TestEveryMutantFailsItsInvariant(t *testing.T) {
 		{"copies lose their attributes", "steady", "unchanged", "changed", func(b *B) { b.Cluster.SyncsAttributes = false }},
 		{"slow replication", "steady", "live-instances", "stale", func(b *B) { b.Cluster.SyncDelay, b.Cluster.VerifyPeriod = time.Minute, time.Minute }},
 		{"changes of other nodes are not pushed", "steady", "subscribers", "stale lost not-removed", func(b *B) { b.Cluster.PushesRemoteChanges = false }},
-		{"changes of other nodes reach no listener", "steady", "listeners", "stale", func(b *B) { b.Cluster.NotifiesRemoteChanges = false }},
 		{"subscriptions are forgotten", "reset", "subscribers", "stale lost not-removed", func(b *B) { b.Push.OnRegistration, b.Push.OnDeregistration = false, false }},
 		{"instances never expire", "half-open", "dead-instances", "not-removed", func(b *B) { b.Heartbeat.Expires = false }},
 		{"instances expire between beats", "steady", "live-instances", "unhealthy", func(b *B) { b.Heartbeat.Timeout, b.Heartbeat.CheckPeriod = time.Second, time.Second }},
 		{"half-open connections stay", "half-open", "dead-instances", "not-removed", func(b *B) { b.Connections.IdleAfter = time.Hour }},
 		{"connected clients expire", "steady", "live-instances", "unhealthy", func(b *B) { b.Heartbeat.ChecksConnections = true }},
 		{"a registration resets what an operator has set", "metadata-reset", "metadata", "lost", func(b *B) { b.Metadata.OutlivesRegistration = false }},
-		{"members stay down", "steady", "members", "stale", func(b *B) {
-			b.Cluster.StartsUp, b.Cluster.ReportInitial, b.Cluster.DownReportPeriod = false, time.Hour, 0
-		}},
-	} {
+	}
+
+	for _, m := range append(always, testenv.Some(t, others, 2)...) {
 		t.Run(m.name, func(t *testing.T) {
 			t.Parallel()
 			servers := threeNodes

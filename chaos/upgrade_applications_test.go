@@ -82,7 +82,7 @@ func (s *site) meanwhile(period time.Duration, change func(count int)) {
 
 func TestUpgradesThatHarmApplicationsFail(t *testing.T) {
 	testenv.Long(t)
-	expectFailures(t, []upgradeCase{
+	cases := []upgradeCase{
 		{
 			name: "one node has an old content for gRPC", nodes: 3, script: lastNodeGets(inResponse(`ConfigQueryRequest`, `"first"`, `"older"`)),
 			invariant: "own-data", code: "changed", says: "app.yaml: clients get another content over gRPC",
@@ -220,7 +220,9 @@ func TestUpgradesThatHarmApplicationsFail(t *testing.T) {
 			},
 			invariant: "own-data", code: "changed", says: "user second: it is new, and may do everything",
 		},
-	})
+	}
+
+	expectFailures(t, testenv.Some(t, cases, 4))
 }
 
 func TestUpgradesThatApplicationsDoNotNoticePass(t *testing.T) {

@@ -131,7 +131,7 @@ func TestUpgradesThatBreakACallOfClientsFail(t *testing.T) {
 		cases[i].invariant = "client-apis"
 		cases[i].code = "closed"
 	}
-	expectFailures(t, cases)
+	expectFailures(t, testenv.Some(t, cases, 2))
 }
 
 func TestUpgradesAfterWhichAllCallsWorkAsBeforePass(t *testing.T) {

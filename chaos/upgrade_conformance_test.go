@@ -44,7 +44,7 @@ func withoutUDP() refserver.Option {
 
 func TestUpgradesThatChangeTheBehaviourFail(t *testing.T) {
 	testenv.Long(t)
-	expectFailures(t, []upgradeCase{
+	cases := []upgradeCase{
 		{
 			name: "dead instances stay", conformance: true, from: "2.2", script: lastNodeHas(regression(keepsDeadInstances)),
 			invariant: "conformance", code: "violated", says: "(naming.heartbeat.unhealthy-after-timeout.v1)",
@@ -78,12 +78,14 @@ func TestUpgradesThatChangeTheBehaviourFail(t *testing.T) {
 			},
 			invariant: "conformance", code: "violated", says: "--select naming.lifecycle.connection-close-pushed",
 		},
-	})
+	}
+
+	expectFailures(t, testenv.Some(t, cases, 1))
 }
 
 func TestUpgradesThatKeepTheBehaviourPass(t *testing.T) {
 	testenv.Long(t)
-	expectSuccesses(t, []upgradeCase{
+	cases := []upgradeCase{
 		{
 			name: "from 1.4", conformance: true, from: "1.4", nodes: 3,
 			script: func(s *site) { s.upgrade("2.0") }, says: "conformance checks pass.",
@@ -109,7 +111,9 @@ func TestUpgradesThatKeepTheBehaviourPass(t *testing.T) {
 			name: "dead instances stayed before too", conformance: true, to: "2.5.1", says: "conformance checks pass.",
 			from: "2.5", servers: []refserver.Option{regression(keepsDeadInstances)}, script: lastNodeHas(regression(keepsDeadInstances)),
 		},
-	})
+	}
+
+	expectSuccesses(t, testenv.Some(t, cases, 1))
 }
 
 func TestTheBaselineOn1xWritesNoNamingData(t *testing.T) {

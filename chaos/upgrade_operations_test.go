@@ -46,7 +46,7 @@ var longDataID = "configs: [{dataId: " + strings.Repeat("d", 200) + ", content: 
 
 func TestUpgradesThatHinderOperatorsFail(t *testing.T) {
 	testenv.Long(t)
-	expectFailures(t, []upgradeCase{
+	cases := []upgradeCase{
 		{
 			name: "the targets for Prometheus are off", from: "2.2", login: true,
 			servers: []refserver.Option{servesTargets(true)}, script: lastNodeOf25Has(servesTargets(false)),
@@ -86,7 +86,9 @@ func TestUpgradesThatHinderOperatorsFail(t *testing.T) {
 			name: "a firewall blocks one configuration", script: lastNodeOf25Has(failing(http.StatusForbidden, "dataId=db.yaml")),
 			invariant: "own-data", code: "unreadable", says: "db.yaml in prod: status 403",
 		},
-	})
+	}
+
+	expectFailures(t, oneForEachInvariant(t, cases))
 }
 
 func TestUpgradesWithHarmlessPropertiesPass(t *testing.T) {

@@ -110,7 +110,7 @@ func TestRestartsAddLessThanAThirdToARehearsal(t *testing.T) {
 
 func TestDamageThatShowsOnlyAtARestartFailsARehearsal(t *testing.T) {
 	testenv.Long(t)
-	for _, c := range []struct {
+	cases := []struct {
 		name            string
 		nodes           int
 		whileStopped    func(servers *refserver.Cluster, nodes []int) error
@@ -139,7 +139,9 @@ func TestDamageThatShowsOnlyAtARestartFailsARehearsal(t *testing.T) {
 			},
 			invariant: "own-data", code: "lost", says: "Lost: 2 of 2 persistent instances",
 		},
-	} {
+	}
+
+	for _, c := range testenv.Some(t, cases, 1) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			damaged := &rehearsed{whileStopped: c.whileStopped}

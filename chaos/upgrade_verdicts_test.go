@@ -38,7 +38,7 @@ func permissionOn(resource string) string {
 
 func TestBadUpgradesFail(t *testing.T) {
 	testenv.Long(t)
-	expectFailures(t, []upgradeCase{
+	cases := []upgradeCase{
 		{
 			name: "nothing", writes: true,
 			script: func(*site) {}, invariant: "upgraded", code: "not-upgraded", says: "2.0.4 → 2.0.4, 0 of 1 node.",
@@ -181,7 +181,22 @@ func TestBadUpgradesFail(t *testing.T) {
 			script:    func(s *site) { s.upgrade("2.0", failing(http.StatusInternalServerError, "ServiceQueryRequest")) },
 			invariant: "availability", code: "unavailable", says: "over gRPC",
 		},
-	})
+	}
+
+	expectFailures(t, oneForEachInvariant(t, cases))
+}
+
+// oneForEachInvariant returns a sample in which each invariant of the cases fails, or all cases without -short.
+func oneForEachInvariant(t *testing.T, cases []upgradeCase) (sample []upgradeCase) {
+	groups := map[string][]upgradeCase{}
+	for _, c := range cases {
+		groups[c.invariant] = append(groups[c.invariant], c)
+	}
+
+	for _, group := range groups {
+		sample = append(sample, testenv.Some(t, group, 1)...)
+	}
+	return sample
 }
 
 func expectFailures(t *testing.T, cases []upgradeCase) {
@@ -203,7 +218,7 @@ func expectFailures(t *testing.T, cases []upgradeCase) {
 
 func TestHarmlessUpgradesPass(t *testing.T) {
 	testenv.Long(t)
-	expectSuccesses(t, []upgradeCase{
+	cases := []upgradeCase{
 		{
 			name: "a single server", writes: true,
 			script: upgradeAnd(), says: "2.0.4 → 2.5.1, 1 of 1 node. Kept: 2 persistent instances, 2 configurations",
@@ -291,7 +306,9 @@ func TestHarmlessUpgradesPass(t *testing.T) {
 			s.call("PUT /v1/ns/operator/switches?entry=doubleWriteEnabled&value=false")
 			s.upgrade("2.5")
 		}, says: "1 switch."},
-	})
+	}
+
+	expectSuccesses(t, testenv.Some(t, cases, 4))
 }
 
 func expectSuccesses(t *testing.T, cases []upgradeCase) {

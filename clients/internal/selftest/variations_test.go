@@ -100,7 +100,7 @@ func TestUnusualClientsFailNothing(t *testing.T) {
 	if !testing.Short() {
 		variations = append(variations, others...)
 	}
-	for _, v := range variations {
+	for _, v := range testenv.Some(t, variations, 1) {
 		t.Run(fmt.Sprintf("%s,%s,%s", v.name, v.over, v.line), func(t *testing.T) {
 			t.Parallel()
 			expectNoBlame(t, refclient.Adapter{HTTP: v.over == overHTTP, Habits: v.habits}, v.line)
@@ -124,7 +124,7 @@ func TestMissingOperationsFailNothing(t *testing.T) {
 	for _, lacks := range sets {
 		libraries = append(libraries, refclient.Adapter{Lacks: lacks}, refclient.Adapter{Lacks: lacks, HTTP: true})
 	}
-	for _, library := range sample(libraries, 3) {
+	for _, library := range sample(libraries, 1) {
 		t.Run(fmt.Sprintf("http=%t,%v", library.HTTP, library.Lacks), func(t *testing.T) {
 			t.Parallel()
 			expectNoBlame(t, library, "")

@@ -38,7 +38,7 @@ func TestEveryCellIsRight(t *testing.T) {
 		cells = plan.Sample(cells)
 		writing = slices.DeleteFunc(writing, func(c plan.Cell) bool { return c.Release != "2.5.1" })
 	}
-	for _, cell := range slices.Concat(cells, writing) {
+	for _, cell := range testenv.Some(t, slices.Concat(cells, writing), 1) {
 		t.Run(cell.Name(), func(t *testing.T) {
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) {
