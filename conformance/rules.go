@@ -16,8 +16,10 @@ func addRules(suites []Suite, areas []requirements.Area, name string) error {
 	tested, _ := release.Find(name)
 	failing := simulatedFailures(areas, tested)
 	unused := map[string]requirements.Requirement{} // by the id of the check
+	sources := map[string][]reports.Source{}        // by the id of the requirement
 	for _, area := range areas {
 		for _, r := range area.Requirements {
+			sources[r.ID] = sourcesOf(r)
 			for _, check := range r.Checks {
 				unused[check] = r
 			}
@@ -42,6 +44,7 @@ func addRules(suites []Suite, areas []requirements.Area, name string) error {
 			missing, err := missingFeature(tested, features, *check)
 			problems = append(problems, err)
 			check.Rule = rule(r, name, check.ID, missing)
+			check.Rule.Sources = sources[r.ID]
 			if check.Rule.Applies && slices.Contains(failing, check.ID) {
 				check.Labels = append(slices.Clip(check.Labels), reports.LabelDefect)
 			}
@@ -84,7 +87,7 @@ func missingFeature(tested release.Release, features map[string][]string, check 
 	return "", nil
 }
 
-// rule returns the rule of a requirement for one line or release and one of its checks.
+// rule returns the rule of a requirement for one line or release and one of its checks, without the sources.
 func rule(r requirements.Requirement, name, check, missingFeature string) engine.Rule {
 	value := r.On(name)
 	reason := ""
@@ -110,17 +113,11 @@ func rule(r requirements.Requirement, name, check, missingFeature string) engine
 		obstacle = reports.ObstacleRelease
 	}
 
-	var sources []reports.Source
-	for _, source := range r.Sources {
-		text, url := requirements.Link(source)
-		sources = append(sources, reports.Source{Text: text, URL: url})
-	}
 	return engine.Rule{
 		Description:         r.Description,
 		Violation:           r.Violation,
 		Level:               reports.Level(r.Level),
 		Tier:                string(r.Tier),
-		Sources:             sources,
 		Expected:            value.Qualified(value.Expected),
 		Window:              engine.Window(value.Window),
 		Values:              value.Values,
@@ -129,4 +126,12 @@ func rule(r requirements.Requirement, name, check, missingFeature string) engine
 		Obstacle:            obstacle,
 		NotExamined:         notExamined,
 	}
+}
+
+func sourcesOf(r requirements.Requirement) (sources []reports.Source) {
+	for _, source := range r.Sources {
+		text, url := requirements.Link(source)
+		sources = append(sources, reports.Source{Text: text, URL: url})
+	}
+	return slices.Clip(sources)
 }

@@ -145,21 +145,23 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 		stopWatching()
 		return cleaner.Finish()
 	}
+
+	planned := plan.Record()
 	o.Header = describe(o, warm)
-	named := requirements.DefectStatements(versionToExcuse(o), defectsToName(o, defects, plan.Record()))
+	named := requirements.DefectStatements(versionToExcuse(o), defectsToName(o, defects, planned))
 	o.Header.Statements = slices.Concat(reach.statements(), o.Header.Statements, named, d.risks.statements(plan))
 	if generated != nil {
-		generated.Select(plan.Record())
+		generated.Select(planned)
 		o.Header.Statements = append(o.Header.Statements, generated.LeftOut()...)
 	}
-	dropDoubt(&o.Header.Target, o.Source.Target().DoubtNote(), plan.Record())
+	dropDoubt(&o.Header.Target, o.Source.Target().DoubtNote(), planned)
 	if o.Baseline != nil {
 		o.Header.Baseline = o.Baseline.record(o.Accepted)
 	}
 
 	log, err := engine.Run(client.WithQueues(ctx), engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
-		Expectations: slices.Concat(o.Expectations, excuses(o, defects), newChecks(o, plan.Record())), Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
+		Expectations: slices.Concat(o.Expectations, excuses(o, defects), newChecks(o, planned)), Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
 		Doubt: o.Source.Target().Interruption, CompareErrors: o.Baseline.compareErrors,
 	})
 	if err == nil && o.Keep != nil {
