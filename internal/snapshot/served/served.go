@@ -75,7 +75,7 @@ func (r *reader) confirm(ctx context.Context, suspected []seed.Mismatch) []seed.
 		stored := capture.ReadAll(ctx, []*fixtures.Target{r.node}, o, wanted)[0]
 		isRead := func(m seed.Mismatch) bool { return !snapshot.IsInDoubt(stored.About(), snapshot.KeyOfMismatch(m)) }
 		again := slices.DeleteFunc(r.read(ctx, stored, false), func(m seed.Mismatch) bool { return !known[withoutAnswer(m)] || !isRead(m) })
-		suspected = append(again, slices.DeleteFunc(suspected, isRead)...)
+		suspected = slices.Concat(again, slices.DeleteFunc(suspected, isRead))
 		return len(suspected) == 0
 	})
 	return suspected
