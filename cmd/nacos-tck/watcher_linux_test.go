@@ -3,7 +3,6 @@ package main
 import (
 	"maps"
 	"os"
-	"slices"
 	"syscall"
 	"testing"
 
@@ -19,19 +18,10 @@ func TestAnUpgradeCommandIsWatchedWithoutHarm(t *testing.T) {
 	testenv.Long(t)
 	testenv.Repetitive(t)
 	t.Parallel()
-	cases := someCases(t, troubles(), 3)
-	maps.Copy(cases, someCases(t, endsOfTheCommand(), 1))
-	maps.Copy(cases, someCases(t, questions(), 1))
+	cases := testenv.SomeNamed(t, troubles(), 3)
+	maps.Copy(cases, testenv.SomeNamed(t, endsOfTheCommand(), 1))
+	maps.Copy(cases, testenv.SomeNamed(t, questions(), 1))
 	runAtOnce(t, cases)
-}
-
-// someCases is testenv.Some for cases with names.
-func someCases(t *testing.T, all map[string]func(*testing.T), size int) map[string]func(*testing.T) {
-	some := map[string]func(*testing.T){}
-	for _, name := range testenv.Some(t, slices.Sorted(maps.Keys(all)), size) {
-		some[name] = all[name]
-	}
-	return some
 }
 
 // upgradeScript stops at the first error, and prints more than a pipe holds. So does the server that it leaves running.

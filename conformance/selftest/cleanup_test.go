@@ -27,7 +27,7 @@ func TestEveryScenarioRemovesItsData(t *testing.T) {
 		lines = []string{lineWithV3} // it has all APIs
 	}
 	for _, line := range lines {
-		for scenario, check := range someOf(t, checkOfEachScenario(t, line), 20) {
+		for scenario, check := range testenv.SomeNamed(t, checkOfEachScenario(t, line), 20) {
 			onUsersServer(t, line, func(t *testing.T, o conformance.Options) {
 				o.Select = []string{check}
 				g, cleanup := NewWithT(t), record(t, o).End.Cleanup

@@ -241,7 +241,7 @@ func TestExplorationLeavesNothingOnAUsersServer(t *testing.T) {
 	unreadable := exploring("2.2", short)
 	unreadable.Files = []string{sequenceFile(t, "{do: publish, api: v1, with: {namespace: public}}")}
 	explorations := map[string]exploration{"complete": exploring(line, short), "interrupted": interrupted, "unreadable": unreadable}
-	for name, x := range someOf(t, explorations, 1) {
+	for name, x := range testenv.SomeNamed(t, explorations, 1) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			var server *embedded.Source

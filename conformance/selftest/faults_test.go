@@ -71,7 +71,7 @@ var faults = map[string]func(t *testing.T, target fixtures.Target) dialer{
 // pass. No other verdict may be a defect of the tool.
 func TestFaultyServersGetVerdicts(t *testing.T) {
 	testenv.Long(t)
-	for name, fault := range someOf(t, faults, 1) {
+	for name, fault := range testenv.SomeNamed(t, faults, 1) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) {

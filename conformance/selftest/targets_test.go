@@ -84,7 +84,7 @@ func TestCorrectServerPassesAsEachKindOfTargetWithAnyFlags(t *testing.T) {
 		combinations = combinations[:1]
 	}
 
-	for kind, open := range someOf(t, kindsOfTargets, 1) {
+	for kind, open := range testenv.SomeNamed(t, kindsOfTargets, 1) {
 		for _, flags := range combinations {
 			flags.Select = selected
 			t.Run(fmt.Sprintf("%s, all=%t, destructive=%t, %v", kind, flags.All, flags.Destructive, flags.Tiers), func(t *testing.T) {

@@ -33,7 +33,7 @@ func TestServersWithoutV1GetVerdicts(t *testing.T) {
 			return fixtures.NewRemote(&target)
 		},
 	}
-	for name, start := range someOf(t, servers, 1) {
+	for name, start := range testenv.SomeNamed(t, servers, 1) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) {

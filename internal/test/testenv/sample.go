@@ -3,6 +3,7 @@ package testenv
 import (
 	"cmp"
 	"hash/fnv"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"slices"
@@ -34,6 +35,16 @@ func Some[T any](t testing.TB, rows []T, size int) []T {
 	var some []T
 	for _, i := range chosen {
 		some = append(some, rows[i])
+	}
+	return some
+}
+
+// SomeNamed is Some for a table whose rows have names.
+func SomeNamed[T any](t testing.TB, rows map[string]T, size int) map[string]T {
+	t.Helper()
+	some := map[string]T{}
+	for _, name := range Some(t, slices.Sorted(maps.Keys(rows)), size) {
+		some[name] = rows[name]
 	}
 	return some
 }
