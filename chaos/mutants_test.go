@@ -41,7 +41,9 @@ func TestEveryMutantFailsItsInvariant(t *testing.T) {
 	always := []mutant{
 		{"changes of other nodes reach no listener", "steady", "listeners", "stale", func(b *B) { b.Cluster.NotifiesRemoteChanges = false }},
 		{"members stay down", "steady", "members", "stale", func(b *B) {
-			b.Cluster.StartsUp, b.Cluster.ReportInitial, b.Cluster.DownReportPeriod = false, time.Hour, 0
+			b.Cluster.StartsUp = false
+			b.Cluster.ReportInitial = time.Hour
+			b.Cluster.DownReportPeriod = 0
 		}},
 	}
 	others := []mutant{

@@ -34,7 +34,7 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 		options.Answers = baseline.New()
 	}
 
-	// A stored report says of each check whether it applies, and only the cases show that.
+	// A run that stores its report loads all cases, because they show which of the unselected checks apply.
 	options.IsUnselected = o.Sink == nil && options.Answers == nil && !sweep.MayBeSelected(o.Select)
 
 	maps.Copy(options.Forbidden, d.risks.forbidden(o))

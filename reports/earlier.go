@@ -6,7 +6,7 @@ import (
 )
 
 // Releases up to 0.6.0 stored some facts only in their sentences. This file adds the fields to what is read from their files.
-// The texts are those of these releases, and must not follow a change of today's wording.
+// The texts below come from these releases, and must not follow a change of today's wording.
 
 // withLaterFields returns a stored record with the fields that it lacks.
 func withLaterFields(record Record) Record {

@@ -115,7 +115,7 @@ type Target struct {
 	Addresses map[string]string `json:"addresses,omitempty"`
 	// Own reports whether the tool started the server, so that nothing else used it.
 	Own bool `json:"own"`
-	// Reference reports whether it is the built-in reference server, in processes of its own.
+	// Reference reports whether the target is the built-in reference server, in separate processes.
 	Reference bool `json:"reference,omitempty"`
 }
 

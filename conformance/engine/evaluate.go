@@ -25,7 +25,7 @@ func (b *evaluation) results(checks []Check) []reports.Result {
 	return results
 }
 
-// EvaluateLog returns a copy of the log with the results of these checks in place of its own. A check gets no verdict if the log is
+// EvaluateLog returns a copy of the log in which these checks replace the recorded results. A check gets no verdict if the log is
 // older than its steps.
 func EvaluateLog(checks []Check, log *reports.Log, trust LatenessPolicy) *reports.Log {
 	return withResults(checks, log, newStoredEvaluation(log, trust).results(checks), trust)

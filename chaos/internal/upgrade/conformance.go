@@ -29,7 +29,7 @@ type Conformance struct {
 	// Failed and KnownDefects have one check for each violation that is new.
 	Failed       []Violation `json:"failed,omitempty"`
 	KnownDefects []Violation `json:"knownDefects,omitempty"`
-	// Symptoms are those of all new failures. Logs up to release 0.6.0 lack them.
+	// Symptoms describe all new failures. Logs up to release 0.6.0 lack this field.
 	Symptoms []reports.Symptom `json:"symptoms,omitempty"`
 }
 

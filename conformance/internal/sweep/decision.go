@@ -6,7 +6,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 )
 
-// attemptResult is what a run remembers of an attempt.
+// attemptResult has the facts of an attempt that a decision needs.
 type attemptResult struct {
 	whole baseline.Attempt
 	// differs is the result of attempt.differs.
@@ -42,7 +42,7 @@ type decision struct {
 	answers []baseline.Attempt
 }
 
-// decideDifference says whether the differences of a case from its baseline count. differingCases is the number of cases of its check
+// decideDifference decides whether the differences of a case from its baseline count. differingCases is the number of cases of its check
 // in which all attempts differ. Errors that only some attempts show are counted over the whole run, by baseline.File.NewErrors.
 func decideDifference(file *baseline.File, old baseline.Case, attempts []attemptResult, differingCases int) decision {
 	const (
@@ -75,7 +75,7 @@ func decideDifference(file *baseline.File, old baseline.Case, attempts []attempt
 	return decision{changes: changes, proof: proof, answers: lastAnswers(file, proof)}
 }
 
-// decideAnswers says whether the answers to a case without a baseline are confirmed. For a costly case, one attempt can be enough.
+// decideAnswers decides whether the answers to a case without a baseline are confirmed. For a costly case, one attempt can be enough.
 func decideAnswers(file *baseline.File, attempts []attemptResult, isCostly bool) decision {
 	if len(attempts) == 0 {
 		return decision{missing: 1}

@@ -194,7 +194,7 @@ func (r *Plan) Kept() (lines []string) {
 // IsComplete reports whether the plan rests on all data: the snapshot has all that its server had, and the server has shown all that
 // it has of the snapshot.
 func (r *Plan) IsComplete() bool {
-	// Later rounds make up for a creation that the first plan lacks, but for no update or deletion.
+	// Later rounds create the items that the first plan has missed, but they do not update or delete items.
 	if (r.options.Update || r.options.CatchUp != nil) && slices.ContainsFunc(r.Diff.UnreadAfter, snapshot.Hides) {
 		return false
 	}
