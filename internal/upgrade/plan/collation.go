@@ -20,7 +20,7 @@ func ignoresCase(u transition, names []string) (truth, string) {
 	found := slices.DeleteFunc(slices.Clone(names), func(name string) bool {
 		table, _, _ := strings.Cut(name, ".")
 		column := u.definition(name)
-		return column == "" || !isCaseInsensitive(column, tableOptions(u.Schema[table]))
+		return column == "" || !isCaseInsensitive(column, parseTable(u.Schema[table]).options)
 	})
 	return truthOf(len(found) > 0), "the case of letters is ignored in " + strings.Join(found, ", ")
 }
@@ -39,21 +39,4 @@ func isCaseInsensitive(definitions ...string) bool {
 		}
 	}
 	return false
-}
-
-// tableOptions returns what follows the list of columns in the definition of a table.
-func tableOptions(definition string) string {
-	depth := 0
-	for i, c := range definition {
-		switch c {
-		case '(':
-			depth++
-		case ')':
-			depth--
-		}
-		if depth == 0 {
-			return definition[i+1:]
-		}
-	}
-	return ""
 }

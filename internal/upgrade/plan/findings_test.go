@@ -71,12 +71,8 @@ func TestHome(t *testing.T) {
 
 func TestSchema(t *testing.T) {
 	schema := func(column string) Deployment {
-		table := " (\r\n  `id` bigint NOT NULL COMMENT 'id; no, encrypted_data_key here',\r\n  " + column + "\r\n) ENGINE=InnoDB DEFAULT CHARSET=utf8;\n"
-		tables, err := ReadSchema(filepath.Join(directory(t, "s.sql", "-- it's a dump\nCREATE TABLE `config_info`"+table+"create table if not exists nacos.his_config_info"+table), "s.sql"))
-		if err != nil {
-			t.Fatal(err)
-		}
-		return Deployment{Schema: tables}
+		return withSchema("2.0.4", "-- it's a dump\nALTER TABLE `config_info` ADD "+column+" COMMENT 'a; b, add encrypted_data_key text';\r\n"+
+			"alter table nacos.his_config_info add "+column+"; alter table config_info_beta add "+column)
 	}
 	expectProblems(t, schema("`other` text"), "2.0", "2.2", "database")
 	expectProblems(t, schema("`encrypted_data_key` text NOT NULL"), "2.0", "2.2", "database-default")

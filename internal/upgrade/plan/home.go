@@ -27,6 +27,8 @@ type Home struct {
 
 	derby, clustered, demandsRaftIdentity bool
 	raftTables                            int
+	// members is the text of conf/cluster.conf.
+	members string
 	// plugins are the libraries below the directory plugins.
 	plugins []string
 	// moreProperties is whether Spring has sources that were not read. They are in unread.
@@ -73,6 +75,7 @@ func ReadHome(dir string) (*Home, error) {
 		home.unread = append(home.unread, "the files of Derby and Raft: --home has nothing readable in data")
 	}
 	home.plugins = slices.Concat(find("plugins/*.jar"), find("plugins/*/*.jar"))
+	home.readMembers(dir)
 	home.derby = len(find("data/derby-data")) > 0
 	home.clustered = len(find("conf/cluster.conf"))+len(find("data/protocol/raft/nacos_config")) > 0
 	home.demandsRaftIdentity = len(find("data/"+upgrade.RaftIdentityState)) > 0

@@ -100,6 +100,7 @@ func NewPlan(d Deployment, from, to Release) Plan {
 			p.addFinding(stop, u, 0)
 			u.to = stop.Via
 			p.addStep(u)
+			u.Schema = u.schemaAfter()
 			u.from = stop.Via
 			u.to = to
 			u.first = false
@@ -110,6 +111,9 @@ func NewPlan(d Deployment, from, to Release) Plan {
 	p.Setup = u.setup()
 	if from.line() < to.line() {
 		p.Move = moveAdvice
+	}
+	if p.mustMove() {
+		p.Move = embeddedAdvice
 	}
 
 	return p
@@ -136,7 +140,7 @@ func (p *Plan) addFinding(r rule, u transition, step int) {
 
 	// A runbook leaves out the steps for what is not certain, and has no statements for another database than MySQL.
 	isCertain := f.Level == cmp.Or(r.Level, finding.Problem)
-	hasStatements := len(r.SQL) > 0 && len(u.statements()) > 0
+	hasStatements := r.Probe == schemaProbe && len(u.statements()) > 0
 	isSolved := step == 0 || (isCertain && r.Runbook) || hasStatements
 	p.Findings = append(p.Findings, Finding{Finding: f, Step: step, Source: r.Source, IsSolvedByRunbook: isSolved, IsUncertain: !isCertain})
 }

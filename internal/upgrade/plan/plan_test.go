@@ -156,11 +156,10 @@ func TestStorage(t *testing.T) {
 	expectPlan(t, reads, "1.4.1", "2.1.2", "raft-log")
 	expectPlan(t, reads, "1.4.8", "2.1.2", "raft-format")
 
-	const table = "(encrypted_data_key text not null)"
-	d := Deployment{Schema: map[string]string{"config_info": table, "his_config_info": table}}
+	d := withSchema("2.1.0", "alter table config_info modify encrypted_data_key text not null")
 	expectPlan(t, d, "2.0.4", "2.1.0", "database-default", "varchar(1024) NOT NULL DEFAULT ''")
-	expectPlan(t, d, "3.1.0", "3.2.0", "database", "lacks pipeline_execution, ai_resource, ai_resource_version")
-	d.Schema["pipeline_execution"], d.Schema["ai_resource"], d.Schema["ai_resource_version"] = table, table, table
+	expectPlan(t, withSchema("3.1.0", ""), "3.1.0", "3.2.0", "database", "lacks ai_resource, ai_resource_version, pipeline_execution")
+	d = withSchema("3.2.0", "")
 	expectPlan(t, d, "3.1.0", "3.2.0", "")
 	expectPlan(t, d, "3.0.3", "3.3.0", "database", "ai_resource_task", "permissions.resource")
 }
@@ -213,7 +212,7 @@ func TestTheStepTo33(t *testing.T) {
 	expectPlan(t, withHome(t, ready, derby, ""), "3.2.2", "3.3.0", "", "c_desc")
 
 	withoutSearch := withHome(t, ready+"nacos.ai.resource.search.enabled=false")
-	withoutSearch.Schema = map[string]string{}
+	withoutSearch.Schema = withSchema("3.2.2", "").Schema
 	expectPlan(t, withoutSearch, "3.2.2", "3.3.0", "", "!ai_resource_task")
 }
 
@@ -240,9 +239,11 @@ func TestCollations(t *testing.T) {
 		dump := "CREATE TABLE `config_info` (`data_id` " + test.column + ", `content` longtext COLLATE utf8mb4_general_ci) " + test.table + ";"
 		phrase := "ignored in config_info.data_id"
 		if !test.ignoresCase {
-			phrase = "!App.yml"
+			phrase = "!" + phrase
 		}
-		expectPlan(t, Deployment{Schema: tablesOf([]byte(dump))}, "3.2.0", "3.2.1", "", phrase)
+		d := withSchema("3.2.0", dump)
+		d.Schema = transition{Deployment: d, to: Version(302).newest()}.schemaAfter()
+		expectPlan(t, d, "3.2.0", "3.2.1", "", phrase)
 	}
 }
 

@@ -61,6 +61,7 @@ var probes = map[string]probe{
 	},
 
 	"missing in schema": missingInSchema, "no default": noDefault, "ignores case": ignoresCase,
+	schemaProbe: incompleteSchema, "unused in schema": unusedInSchema, "conflicting ports": conflictingPorts,
 }
 
 // some keeps the evidence short, whatever servers send.
@@ -258,17 +259,17 @@ func (u transition) definition(name string) string {
 	if !isColumn {
 		return u.Schema[table]
 	}
-	return regexp.MustCompile(`[(,]\s*` + column + `\s(?:[^,()]|\([^)]*\))*`).FindString(u.Schema[table])
+
+	t := parseTable(u.Schema[table])
+
+	return t.column(column)
 }
 
 func missingInSchema(u transition, names []string) (truth, string) {
 	if u.Schema == nil {
 		return maybe, strings.Join(names, ", ") + " " + noSchema
 	}
-	missing := slices.DeleteFunc(slices.Clone(names), func(name string) bool {
-		const optional = "config_info_beta" // newer schemas do not have it
-		return u.definition(name) != "" || strings.HasPrefix(name, optional) && u.Schema[optional] == ""
-	})
+	missing := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return u.definition(name) != "" })
 	return truthOf(len(missing) > 0), "the schema lacks " + strings.Join(missing, ", ")
 }
 

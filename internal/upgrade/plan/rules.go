@@ -33,7 +33,6 @@ type rule struct {
 	Via                 Release
 	Level               finding.Level
 	Runbook             bool
-	SQL                 []string
 	Title, Next, Source string
 }
 

@@ -6,7 +6,6 @@
 #   probe     what to look for (probes.go), with the arguments in "names". Without one, the rule always gives a finding.
 #   level     problem by default. It is note whenever a condition or the probe is not certain.
 #   runbook   the commands of a runbook solve the finding, or stop before it does harm
-#   sql       the statements with which a runbook solves it in MySQL
 #   defect    the id of the cause in the catalogue of requirements. The old or the new version must have that defect.
 #             In the title, {releases} stands for its releases.
 #   source    classes and files are those of alibaba/nacos; "measured" is on real servers
@@ -235,6 +234,12 @@ rules:
     title: Nacos 2 needs two more ports.
     next: Open the main port + 1000 for clients, and + 1001 between the nodes.
     source: upgrade manual of 2.0
+  - id: port-conflict
+    probe: conflicting ports
+    title: A node cannot get one of its ports on its host, and does not start.
+    next: Change the main ports first. A node also takes its port - 1000, and since Nacos 2 its port + 1000 and + 1001. For Nacos 3,
+      give each node of a host its own nacos.console.port.
+    source: alibaba/nacos#4873 and alibaba/nacos#6145
 
   # Storage
   - id: switches
@@ -249,50 +254,30 @@ rules:
     new: {since: 2.1.0}
     if: [embedded storage]
     title: Embedded storage (Derby) from before 2.1 lacks the column encrypted_data_key. The new version gets ready, but cannot publish.
-    next: Export the configurations of each namespace. Start the new version with an empty data directory and import them. Create
-      namespaces, accounts, persistent instances and service settings again.
+    next: Move to a new cluster or server. Start the new version empty, and copy the data with nacos-tck snapshot --contents and
+      snapshot restore --catch-up. Then nacos-tck upgrade cutover says when the old servers can stop.
     source: measured from 1.4.8 and 2.0.4 to 2.5.1, and from 2.0.4 to 2.2.3; alibaba/nacos#10635
   - id: database
-    new: {since: 2.1.0}
     if: [external database]
-    probe: missing in schema
-    names: &keys [config_info.encrypted_data_key, config_info_beta.encrypted_data_key, his_config_info.encrypted_data_key]
-    title: Nacos 2.1 and later do not start without new columns in an external database.
-    next: Add each as varchar(1024) NOT NULL DEFAULT '' before the first node is upgraded.
-    source: measured on 2.5.1; nacos-mysql.sql of 2.1.0
-    sql:
-      - ALTER TABLE config_info ADD COLUMN encrypted_data_key varchar(1024) NOT NULL DEFAULT ''
-      - ALTER TABLE config_info_beta ADD COLUMN encrypted_data_key varchar(1024) NOT NULL DEFAULT ''
-      - ALTER TABLE his_config_info ADD COLUMN encrypted_data_key varchar(1024) NOT NULL DEFAULT ''
+    probe: incomplete schema
+    title: Without all tables, columns, widths and unique keys of its schema, the new version does not start, or fails on some writes.
+    next: Add them before the first node is upgraded. For MySQL, --runbook writes the statements to schema.sql.
+    source: the official schemas for MySQL; measured on 2.0.4 and 2.5.1
+  - id: database-unused
+    probe: unused in schema
+    level: note
+    title: The schema file of the new version has parts that your database lacks, and that Nacos does not use.
+    next: You need not add them.
+    source: alibaba/nacos#12396
   - id: database-default
     from: {before: 2.1.0}
     to: {since: 2.1.0}
     if: [cluster]
     probe: no default
-    names: *keys
+    names: [config_info.encrypted_data_key, config_info_beta.encrypted_data_key, his_config_info.encrypted_data_key]
     title: &no-default Old nodes cannot publish while a new column has no default.
     next: Change each to varchar(1024) NOT NULL DEFAULT ''. MySQL refuses this default for the type text.
     source: measured on 2.0.4; alibaba/nacos#10639
-  - id: database
-    new: {since: 2.5.0}
-    if: [external database]
-    probe: missing in schema
-    names: [his_config_info.publish_type, his_config_info.gray_name, his_config_info.ext_info, config_info_gray]
-    title: Nacos 2.5 and later do not start without new columns and a new table in an external database.
-    next: &add Add them as in the schema file of the new version, before the first node is upgraded.
-    source: measured on 2.5.1; mysql-schema.sql of 2.5.0
-    sql:
-      - ALTER TABLE his_config_info ADD COLUMN publish_type varchar(50) DEFAULT 'formal'
-      - ALTER TABLE his_config_info ADD COLUMN gray_name varchar(50) DEFAULT NULL
-      - ALTER TABLE his_config_info ADD COLUMN ext_info longtext DEFAULT NULL
-      - >-
-        CREATE TABLE config_info_gray (id bigint unsigned NOT NULL AUTO_INCREMENT PRIMARY KEY,
-        data_id varchar(255) NOT NULL, group_id varchar(128) NOT NULL, tenant_id varchar(128) DEFAULT '',
-        gray_name varchar(128) NOT NULL, gray_rule text NOT NULL, content longtext NOT NULL, md5 varchar(32),
-        encrypted_data_key varchar(256) NOT NULL DEFAULT '', app_name varchar(128), src_user text, src_ip varchar(100),
-        gmt_create datetime(3) NOT NULL DEFAULT CURRENT_TIMESTAMP(3), gmt_modified datetime(3) NOT NULL DEFAULT CURRENT_TIMESTAMP(3),
-        UNIQUE KEY uk_configinfogray_datagrouptenantgray (data_id, group_id, tenant_id, gray_name),
-        KEY idx_dataid_gmt_modified (data_id, gmt_modified), KEY idx_gmt_modified (gmt_modified)) ENGINE=InnoDB DEFAULT CHARSET=utf8
   - id: database-default
     from: {before: 2.5.0}
     to: {since: 2.5.0}
@@ -302,14 +287,6 @@ rules:
     title: *no-default
     next: Allow NULL in these columns.
     source: mysql-schema.sql of 2.5.0
-  - id: database
-    new: {since: 3.2.0}
-    if: [external database]
-    probe: missing in schema
-    names: [pipeline_execution, ai_resource, ai_resource_version]
-    title: Nacos 3.2 and later need new tables in an external database.
-    next: *add
-    source: nacos-group/nacos-group.github.io#1064
   - id: database
     new: {since: 3.3.0}
     if: [external database, search of AI resources]

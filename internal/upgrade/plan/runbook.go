@@ -41,14 +41,12 @@ func (u transition) setup() Setup {
 
 // statements returns the SQL of a step. It is only for MySQL.
 func (u transition) statements() (all []string) {
-	if isOther, _ := otherDatabase(u, []string{"mysql"}); isOther != no || !u.setup().HasDatabase {
+	if !u.hasMySQL() || !u.setup().HasDatabase {
 		return nil
 	}
 
-	for _, r := range known().Rules {
-		if len(r.SQL) > 0 && r.applies(u) != no && !r.New.has(u.from) {
-			all = append(all, r.SQL...)
-		}
+	for _, gap := range u.schemaGaps() {
+		all = append(all, gap.statement)
 	}
 
 	return all
@@ -79,10 +77,21 @@ func (r Release) Exact() string {
 	return r.String()
 }
 
-// moveAdvice is the alternative to each plan from one release line to a newer one.
-const moveAdvice = "Or move to a new cluster beside the old one, with nacos-tck snapshot --contents, snapshot restore --catch-up and " +
-	"upgrade cutover. That needs no stop on the way and no care for Raft logs, and the old cluster is the rollback. It costs a second " +
-	"set of servers and the configuration history. Each client needs the new address, and until all have it, providers at one cluster " +
-	"are invisible at the other."
+// mustMove reports whether embedded storage rules out the upgrade in place.
+func (p *Plan) mustMove() bool {
+	return slices.ContainsFunc(p.Problems(), func(f Finding) bool { return f.ID == "derby" })
+}
+
+const (
+	// moveAdvice is the alternative to each plan from one release line to a newer one.
+	moveAdvice     = "Or move to a new cluster beside the old one, with " + howToMove
+	embeddedAdvice = "Move to a new cluster, and do not take the steps below: with embedded storage, no known way in place leaves servers " +
+		"that have your data and can publish. Start the last version empty beside the old one, and use " + howToMove
+
+	howToMove = "nacos-tck snapshot --contents, snapshot restore --catch-up and " +
+		"upgrade cutover. That needs no stop on the way and no care for Raft logs, and the old cluster is the rollback. It costs a second " +
+		"set of servers and the configuration history. Each client needs the new address, and until all have it, providers at one cluster " +
+		"are invisible at the other."
+)
 
 const shortMoveAdvice = "Or move to a new cluster: no stop on the way, but no history, and providers at one cluster are invisible at the other."

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"iter"
 	"regexp"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
@@ -15,9 +16,18 @@ const (
 	maxStatement = inputfile.MiB
 )
 
-var createTable = regexp.MustCompile(`create table (?:if not exists )?(?:\w+\.)?(\w+) ?(\([^;]*)`)
+// tableName has a group for the name without its database.
+const tableName = `(?:[^ (]+\.)?(\w+)`
 
-// ReadSchema reads the CREATE TABLE statements of a file, in small letters and without quotes and comments.
+var (
+	createTable = regexp.MustCompile(`create (?:or replace )?table (?:if not exists )?` + tableName + ` ?(\(.*)`)
+	createKey   = regexp.MustCompile(`^create unique index (.+?) on (?:only )?` + tableName + `[^(]*(\(.*)`)
+	alterTable  = regexp.MustCompile(`^alter table (?:if exists )?(?:only )?` + tableName + ` (.*)`)
+	alteration  = regexp.MustCompile(`^(add|modify|change|drop) (?:column )?(?:if (?:not )?exists )?(.+)`)
+	useDatabase = regexp.MustCompile(`^use (\S+)$`)
+)
+
+// ReadSchema reads the tables that a file creates and alters, in small letters and without quotes and comments.
 func ReadSchema(path string) (map[string]string, error) {
 	const expected = "expected CREATE TABLE config_info, as in the output of mysqldump --no-data"
 	dump, err := inputfile.ReadChecked(path, maxDump, func(prefix []byte) error {
@@ -36,21 +46,85 @@ func ReadSchema(path string) (map[string]string, error) {
 	return tables, nil
 }
 
+// tablesOf returns the tables of the last database that has config_info, or else of the last database with tables.
 func tablesOf(dump []byte) map[string]string {
 	if decoder := inputfile.UTF16(dump); decoder != nil {
 		dump, _ = decoder.Bytes(dump) // it replaces damaged characters
 	}
-	tables := map[string]string{}
+
+	current := map[string]string{}
+	chosen := current
+	databases := map[string]map[string]string{}
 	for statement := range statements(dump) {
-		statement = bytes.ToLower(statement)
-		if !bytes.Contains(statement, []byte("table")) {
+		if bytes.HasPrefix(bytes.TrimSpace(statement), []byte("INSERT")) { // nearly all of a dump with data
 			continue
 		}
-		if found := createTable.FindSubmatch(bytes.Join(bytes.Fields(statement), []byte(" "))); found != nil {
-			tables[string(found[1])] = string(found[2])
+
+		text := normalized(statement)
+		if found := useDatabase.FindStringSubmatch(text); found != nil {
+			if databases[found[1]] == nil {
+				databases[found[1]] = map[string]string{}
+			}
+			current = databases[found[1]]
+		}
+
+		applyStatement(current, text)
+		if current["config_info"] != "" || (chosen["config_info"] == "" && len(current) > 0) {
+			chosen = current
 		}
 	}
-	return tables
+
+	return chosen
+}
+
+func normalized(statement []byte) string {
+	return string(bytes.Join(bytes.Fields(bytes.ToLower(statement)), []byte(" ")))
+}
+
+// applyStatement also follows later changes, because phpMyAdmin and pg_dump add the keys in statements of their own.
+func applyStatement(tables map[string]string, statement string) {
+	if found := createTable.FindStringSubmatch(statement); found != nil {
+		tables[found[1]] = found[2]
+		return
+	}
+
+	statement = createKey.ReplaceAllString(statement, "alter table $2 add unique key $1 $3")
+	found := alterTable.FindStringSubmatch(statement)
+	if found == nil || tables[found[1]] == "" {
+		return
+	}
+
+	t := parseTable(tables[found[1]])
+	changes, _ := splitList(found[2])
+	for _, change := range changes {
+		if words := alteration.FindStringSubmatch(change); words != nil {
+			t.alter(words[1], words[2])
+		}
+	}
+	tables[found[1]] = t.String()
+}
+
+// alter applies one clause of ALTER TABLE.
+func (t *table) alter(verb, object string) {
+	first, rest, _ := strings.Cut(object, " ")
+	switch {
+	case verb == "change":
+		part := parsePart(rest)
+		if part.column != first {
+			t.drop(first, false)
+		}
+		t.put(part)
+	case verb != "drop":
+		for _, part := range parseTable(object).parts {
+			t.put(part)
+		}
+	case first == "primary":
+		t.drop(first, true)
+	case anyKey.MatchString(first):
+		t.drop(rest, true)
+	default:
+		t.drop(first, false)
+	}
 }
 
 // statements returns the statements without strings, comments and the quotes of names. Each is valid until the next one.
@@ -69,7 +143,7 @@ func statements(sql []byte) iter.Seq[[]byte] {
 				if _, rest, commentsEnd = bytes.Cut(rest[1:], []byte("*/")); !commentsEnd {
 					continue
 				}
-			case c == '-' && bytes.HasPrefix(rest, []byte("-")):
+			case c == '#' || (c == '-' && bytes.HasPrefix(rest, []byte("-"))):
 				comment, _, _ := bytes.Cut(rest, []byte("\n"))
 				rest = rest[len(comment):]
 			case c == ';':

@@ -57,6 +57,10 @@ func (p *Plan) ShortText() string {
 func (p *Plan) Text() string {
 	var b strings.Builder
 	b.WriteString(p.heading())
+	if p.mustMove() {
+		b.WriteString("\n")
+		writeItems(&b, "advice", p.Move)
+	}
 	p.writeFindings(&b, 0)
 	for i, s := range p.Steps {
 		fmt.Fprintf(&b, "\nStep %d of %d: %s to %s\n", i+1, len(p.Steps), s.From, s.To)
@@ -70,7 +74,7 @@ func (p *Plan) Text() string {
 		writeItems(&b, "during", s.During...)
 		writeItems(&b, "after", s.After...)
 	}
-	if p.Move != "" {
+	if p.Move != "" && !p.mustMove() {
 		b.WriteString("\n")
 		writeItems(&b, "instead", p.Move)
 	}
@@ -94,6 +98,8 @@ func (p *Plan) conclusion() string {
 	switch {
 	case len(problems) == 0:
 		return "No problem was found in what was examined. Check the notes and the rest by hand, and rehearse the upgrade."
+	case p.mustMove():
+		return "With embedded storage, move to a new cluster. No runbook makes these steps safe."
 	case solvable == 0:
 		return "Solve the problems before the upgrade."
 	case solvable == len(problems):

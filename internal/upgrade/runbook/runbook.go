@@ -195,7 +195,7 @@ func (r Runbook) Outline() (lines []string) {
 
 // SQL returns the changes of the database, between two comments for each hop.
 func (r Runbook) SQL() string {
-	text := "-- The changes of a MySQL database. They only add tables and columns. Apply each step before its first node is replaced.\n"
+	text := "-- The changes of a MySQL database. They only add and widen. Apply each step before its first node is replaced.\n"
 	for i, h := range r.Hops {
 		text += fmt.Sprintf("\n-- Step %d: %s to %s\n", i+1, nameOf(h.From), nameOf(h.To))
 		for _, statement := range h.Schema {

@@ -52,8 +52,11 @@ apply_schema() (
     fail "Expected $2 statements for step $1 in $WORK/schema.sql. Put the file of this rehearsal there."
 
   printf '%s\n' "$statements" | while IFS= read -r statement; do
+    # A duplicate row (1062) shows that an INSERT has run before, but that a unique key has not been added.
+    repeated='50|60|61'
+    [ "${statement#INSERT}" = "$statement" ] || repeated=62
     problem=$(printf '%s\n' "$statement" | with_db mysql 2>&1) ||
-      printf '%s\n' "$problem" | grep -qE 'ERROR 10(50|60|61|62) ' ||
+      printf '%s\n' "$problem" | grep -qE "ERROR 10($repeated) " ||
       fail "$problem - Remove the cause, and paste the block again. The statement was: $statement"
   done
 )
