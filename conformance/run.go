@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
@@ -38,7 +39,7 @@ type Options struct {
 	Baseline *Baseline
 	Accepted []reports.Acceptance
 	// Keep gets the verdicts and the whole answers of the run, and may be nil. With Keep or Baseline, a server that may be discarded also
-	// gets the cases of the sweep that have no recorded answers.
+	// gets the cases of the sweep that have no recorded answers, and the checks that wait.
 	Keep *Baseline
 	// Header is the first record of the log.
 	Header reports.Header
@@ -83,6 +84,12 @@ func planFor(o Options, d deployment, reach reach, generated *sweep.Sweep) (*eng
 	if generated != nil {
 		suites = append(suites, generated.Suite())
 	}
+	assignServers(suites, o)
+
+	if o.isGate() {
+		o.Waits = true
+		o.TimePerCase = timePerCase(o.Source)
+	}
 	o.OneTargetEach = o.Source.CanStartNew()
 	o.MaxLive = d.maxLive(o)
 	o.Forbidden = d.risks.forbidden(o)
@@ -90,6 +97,19 @@ func planFor(o Options, d deployment, reach reach, generated *sweep.Sweep) (*eng
 	o.Destructive = o.Destructive || o.Source.IsDisposable()
 	o.LatenessPolicy = Trust()
 	return engine.NewPlan(suites, o.Options)
+}
+
+// isGate reports whether the run writes or compares a baseline, on a server that ends with the run.
+func (o Options) isGate() bool {
+	return (o.Keep != nil || o.Baseline != nil) && o.Source.IsDisposable()
+}
+
+// timePerCase returns the pace of the sweep in a gate. It was measured on two cores, with the reference server and with Nacos 2.5.1.
+func timePerCase(source fixtures.Source) time.Duration {
+	if source.CanStartNew() {
+		return 3 * time.Millisecond
+	}
+	return 20 * time.Millisecond
 }
 
 // excludeSDK excludes the checks that need a client library.
@@ -131,6 +151,7 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 		return nil, err
 	}
 	env.warmUpNodes(ctx)
+	env.probeFeatures()
 	reach := findReach(ctx, env, o, d.risks, plan.Record())
 	announced.Stop()
 	ctx = reach.inform(ctx)

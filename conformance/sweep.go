@@ -27,7 +27,7 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 		Excluded: excluded.reason, ExcludedBy: excluded.obstacle, HasConsole: target.Console != "", HasLog: target.SQLErrors != nil,
 		IsStarted: isStarted, MayLeaveData: o.Destructive || isStarted, Forbidden: map[string]string{},
 		IsCluster: isCluster(target, d.shown), Settings: target.Settings, Feature: o.Source.Feature,
-		Answers: o.Keep.answers(), Baseline: o.Baseline.answers(),
+		Answers: o.Keep.answers(), Baseline: o.Baseline.answers(), HasLogin: target.User != "",
 	}
 	options.Subject = subjectOf(o, d, options.IsCluster)
 	if options.Baseline != nil && options.Answers == nil {

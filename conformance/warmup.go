@@ -55,10 +55,9 @@ func (e environment) warmUp(ctx context.Context, target *fixtures.Target) warmth
 	start := time.Now()
 	ctx, cancel := context.WithTimeout(ctx, longestWarmUp)
 	defer cancel()
-	has := func(feature string) bool { return e.Source.Feature(feature) == fixtures.Answered }
 	service := api.Service{Name: "tck-warm-up-" + redact.TestID(rand.Uint32())}
-	use := func(s *client.Session) { useAll(s, service, has) }
-	if has(fixtures.HTTP) {
+	use := func(s *client.Session) { useAll(s, service, e.has) }
+	if e.has(fixtures.HTTP) {
 		deletion := undo.NewChange("delete a service of a test", target.API.DeleteService(service))
 		deletion.Expires = true // a cluster that has just started can bring its ephemeral instances back for some minutes
 		// Without a journal, the server removes the empty service of a killed run.
@@ -87,6 +86,21 @@ func (e environment) warmUp(ctx context.Context, target *fixtures.Target) warmth
 	w.requests = len(times)
 	return w
 }
+
+// loadClasses sends each kind of request once. That is the warm-up of a further server: a whole one would take the CPU time of the
+// scenarios that already run.
+func (e environment) loadClasses(ctx context.Context) {
+	target := e.withAPI(e.Target())
+	service := api.Service{Name: "tck-warm-up-" + redact.TestID(rand.Uint32())}
+	answerTimes(ctx, target, func(s *client.Session) { useAll(s, service, e.has) }, 1)
+
+	if e.has(fixtures.HTTP) {
+		fixtures.Revert([]*undo.Entry{{Change: undo.NewChange("delete a service of a test", target.API.DeleteService(service))}}, target)
+	}
+}
+
+// has reports whether the server has a feature.
+func (e environment) has(feature string) bool { return e.Source.Feature(feature) == fixtures.Answered }
 
 // stepTimes is how long the server took to answer, by the name of the request.
 type stepTimes map[string][]time.Duration

@@ -22,6 +22,10 @@ type Options struct {
 	Tiers []string
 	// All also records the slow groups.
 	All bool
+	// Waits is for a run that takes minutes anyway. It also records the slow groups that only need time, and schedules by Scenario.Needs.
+	Waits bool
+	// TimePerCase is the expected pace of the scenarios that count cases, until the run has measured it.
+	TimePerCase time.Duration
 	// Destructive allows scenarios that change the whole target, see Class.ChangesWholeTarget.
 	Destructive bool
 	// Forbidden has the kinds of writes that would harm the target, each with the reason. Scenarios that make one do not run.

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -24,9 +23,8 @@ const (
 type Plan[E any] struct {
 	options Options
 	checks  []plannedCheck
-	phases  [][]Scenario[E] // scenarios of one phase run in parallel, phases in sequence
+	phases  [][]Scenario[E] // scenarios of one phase run in parallel, the phases of one target in sequence
 	areas   map[string]string
-	lasts   time.Duration
 	// spared has the forbidden writes for which checks were skipped.
 	spared []string
 }
@@ -66,7 +64,6 @@ func NewPlan[E any](suites []Suite[E], o Options) (*Plan[E], error) {
 	}
 	p.phases = phases(p.selected(suites), o)
 	p.fitBudget()
-	p.lasts = length(p.phases, o.maxLive())
 	return p, nil
 }
 
@@ -111,7 +108,8 @@ func (p *Plan[E]) choose(timelines map[string]Scenario[E]) error {
 			if t.Group == Optional && !p.options.All {
 				c.skip(NotSlow, "its scenario is optional; --all runs it")
 			}
-			if t.Group != "" && !p.options.All {
+			runsBeside := p.options.Waits && t.Needs == NeedsTime
+			if t.Group != "" && !p.options.All && !runsBeside {
 				c.skip(NotSlow, "it takes more than a minute; --all runs it")
 			}
 			if t.Class.ChangesWholeTarget() && !p.options.Destructive {
@@ -192,7 +190,7 @@ func (p *Plan[E]) Checks() []Check {
 func (p *Plan[E]) Record() reports.Plan {
 	record := reports.Plan{
 		Checks: make([]reports.PlannedCheck, 0, len(p.checks)), Requirements: requirementsOf(p.Checks()),
-		Timelines: []reports.PlannedTimeline{}, Lasts: p.lasts,
+		Timelines: []reports.PlannedTimeline{}, Lasts: p.estimator().left(),
 	}
 	for _, c := range p.checks {
 		record.Checks = append(record.Checks, c.record())

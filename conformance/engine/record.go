@@ -17,6 +17,16 @@ type run[E any] struct {
 	start time.Time
 	stop  context.CancelCauseFunc
 
+	// loadAllowed is closed when the first target has recorded its shared and quiet scenarios.
+	loadAllowed  chan struct{}
+	allowingLoad sync.Once
+
+	// choosing is held while a target chooses the scenarios to repeat. It guards the fields of this block.
+	choosing       sync.Mutex
+	repeated       []Scenario[E]
+	repeatedAtOnce int
+	// dropped is the scenario that is repeated because of a dropped connection. A run has at most one.
+	dropped string
 	// decoded is shared by the evaluation that chooses scenarios to repeat and the final one. Decoding takes most of their time.
 	decoded decodeCache
 
@@ -27,6 +37,7 @@ type run[E any] struct {
 	sinkErr error
 	stalls  []stall
 	delayed map[string]bool // by scenario; see Recorder.Delayed
+	states  map[string]scenarioState
 }
 
 // write adds a record to the log in memory and to the sink. The first error of the sink ends the run.
@@ -57,7 +68,7 @@ func meanPause[E any](waiting []Scenario[E], left time.Duration) time.Duration {
 }
 
 // runPhase starts the scenarios in order, no more than maxLive at once, and returns when all have ended.
-func (r *run[E]) runPhase(ctx context.Context, phase []Scenario[E], maxLive int) {
+func (r serverRun[E]) runPhase(ctx context.Context, phase []Scenario[E], maxLive int) {
 	random := rand.New(rand.NewPCG(r.Plan.options.Seed, 0))
 	slots := make(chan struct{}, maxLive)
 	var running sync.WaitGroup
@@ -81,15 +92,17 @@ func (r *run[E]) runPhase(ctx context.Context, phase []Scenario[E], maxLive int)
 }
 
 // runScenario records one scenario and writes how it ended.
-func (r *run[E]) runScenario(ctx context.Context, t Scenario[E]) {
+func (r serverRun[E]) runScenario(ctx context.Context, t Scenario[E]) {
 	end := reports.TimelineEnd{Timeline: t.ID, Started: time.Since(r.start)}
+	r.noteState(t.ID, func(s *scenarioState) { s.started = end.Started })
 	r.observe(func(o Observer) { o.TimelineStarted(t.ID, t.Duration) })
 	end.Outcome, end.Code, end.Reason = outcome(ctx, r.recordScenario(ctx, t))
 	end.Ended = time.Since(r.start)
 	if end.Outcome == reports.OutcomeRecorded {
-		end.Missing = missing(r.Environment, r.Plan.featuresOfChecks(firstRecording(t.ID)))
+		end.Missing = missing(r.env, r.Plan.featuresOfChecks(firstRecording(t.ID)))
 	}
 	r.write(end)
+	r.noteState(t.ID, func(s *scenarioState) { s.ended, s.hasEnded = end.Ended, true })
 	r.observe(func(o Observer) { o.TimelineEnded(end) })
 }
 
@@ -115,16 +128,16 @@ func timeout(class Class, planned time.Duration) time.Duration {
 }
 
 // recordScenario runs a scenario on its target. A panic is returned as an error.
-func (r *run[E]) recordScenario(ctx context.Context, t Scenario[E]) (err error) {
+func (r serverRun[E]) recordScenario(ctx context.Context, t Scenario[E]) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			err = &untestableError{reports.OutcomeBroken, "panic", panicked(p)}
 		}
 	}()
-	if features := missing(r.Environment, t.Features); len(features) > 0 {
+	if features := missing(r.env, t.Features); len(features) > 0 {
 		return &untestableError{features[0].Outcome, features[0].Code, errors.New(features[0].Reason)}
 	}
-	env, release, err := r.Environment.Lease(ctx, firstRecording(t.ID), t.Class)
+	env, release, err := r.env.Lease(ctx, firstRecording(t.ID), t.Class)
 	if err != nil {
 		return fmt.Errorf("no target for scenario %s: %w", t.ID, err)
 	}
@@ -136,6 +149,7 @@ func (r *run[E]) recordScenario(ctx context.Context, t Scenario[E]) (err error) 
 		fmt.Errorf("planned to last %s, it had not ended after %s", reports.Duration(t.Duration), reports.Duration(limit))})
 	defer cancel()
 	rec := NewRecorder(t.ID, r.start, func(e reports.Event) { r.write(e) })
+	rec.countCase = func() { r.noteState(t.ID, func(s *scenarioState) { s.sentCases++ }) }
 	err = t.Run(ctx, env, rec)
 	if ctx.Err() != nil {
 		err = context.Cause(ctx)

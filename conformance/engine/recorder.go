@@ -17,6 +17,8 @@ type Recorder struct {
 	timeline string
 	start    time.Time // of the run; its monotonic clock is the clock of the log
 	emit     func(reports.Event)
+	// countCase is nil outside a run.
+	countCase func()
 
 	mu     sync.Mutex
 	seq    int
@@ -79,6 +81,13 @@ func (r *Recorder) Fact(name string, value any) {
 func (r *Recorder) Mark(name string) {
 	now := time.Now()
 	r.Record(reports.KindMark, name, now, now, nil)
+}
+
+// CountCase adds one case to the progress of the run; see Scenario.Cases.
+func (r *Recorder) CountCase() {
+	if r.countCase != nil {
+		r.countCase()
+	}
 }
 
 // Delayed notes that the target was slow in a way that the times of requests do not show. If a check fails, a repeatable scenario

@@ -15,6 +15,9 @@ import (
 // secondRecording ends the id of a scenario that is recorded once more.
 const secondRecording = "#2"
 
+// secondRecordingDelay separates two recordings that run side by side, so that one stall does not meet the same step of both.
+const secondRecordingDelay = 15 * time.Second
+
 // repetitionTime is how long the second recordings may take together. If they would take longer alone, some run side by side.
 const repetitionTime = 2 * time.Minute
 
@@ -28,25 +31,45 @@ func (r *run[E]) noteStall(s stall) {
 }
 
 // repeat records the scenarios once more whose results prove nothing. The checks with such results then read the new recording.
-func (r *run[E]) repeat(ctx context.Context) {
-	dropped := r.scenarioWithDroppedConnection()
-	shared, alone := r.scenariosToRepeat(dropped)
-	lanes := 1
+func (r serverRun[E]) repeat(ctx context.Context) {
+	shared, alone, lanes := r.planRepetition(ctx)
+	r.runPhase(ctx, shared, lanes)
+	r.runPhase(ctx, alone, 1)
+}
+
+// foreground returns the scenarios of the target, except those that recordInBackground records twice anyway.
+func (r serverRun[E]) foreground() []Scenario[E] {
+	isWaiting := func(t Scenario[E]) bool { return stageOf(t, r.Plan.options) == waitingStage }
+	return slices.DeleteFunc(slices.Concat(r.phases...), isWaiting)
+}
+
+// planRepetition returns the second recordings, and how many of the shared ones run at once.
+func (r serverRun[E]) planRepetition(ctx context.Context) (shared, alone []Scenario[E], lanes int) {
+	r.choosing.Lock()
+	defer r.choosing.Unlock()
+
+	if r.dropped == "" {
+		r.dropped = r.scenarioWithDroppedConnection()
+	}
+	shared, alone = r.scenariosToRepeat(r.dropped)
+
+	lanes = 1
 	for lanes < len(shared) && phaseLength(shared, lanes) > max(repetitionTime, shared[0].Duration) {
 		lanes++
 	}
 	needed := phaseLength(shared, lanes) + phaseLength(alone, 1)
 	if budget := r.Plan.options.Budget; needed == 0 || ctx.Err() != nil || budget > 0 && time.Since(r.start)+needed > budget {
-		return
+		return nil, nil, 0
 	}
-	r.write(repetitionNote(slices.Concat(shared, alone), lanes, r.Plan.options, dropped))
-	r.runPhase(ctx, shared, lanes)
-	r.runPhase(ctx, alone, 1)
+
+	r.repeated = slices.Concat(r.repeated, shared, alone)
+	r.repeatedAtOnce = max(r.repeatedAtOnce, lanes)
+	return shared, alone, lanes
 }
 
 // scenariosToRepeat returns them with the ids of their second recordings, the longest first.
-func (r *run[E]) scenariosToRepeat(dropped string) (shared, alone []Scenario[E]) {
-	scenarios := slices.Concat(r.Plan.phases...)
+func (r serverRun[E]) scenariosToRepeat(dropped string) (shared, alone []Scenario[E]) {
+	scenarios := r.foreground()
 	if !slices.ContainsFunc(scenarios, func(t Scenario[E]) bool { return t.Repeatable }) {
 		return nil, nil
 	}
@@ -67,7 +90,7 @@ func (r *run[E]) scenariosToRepeat(dropped string) (shared, alone []Scenario[E])
 
 // scenarioWithDroppedConnection returns the scenario that has lost an answer and fails a check which the baseline has passed.
 // It returns "" unless there is exactly one such scenario, because only a single dropped connection is no change.
-func (r *run[E]) scenarioWithDroppedConnection() string {
+func (r serverRun[E]) scenarioWithDroppedConnection() string {
 	r.mu.Lock()
 	log := r.log
 	r.mu.Unlock()
@@ -77,7 +100,7 @@ func (r *run[E]) scenarioWithDroppedConnection() string {
 
 	b := r.evaluationOf(&log)
 	var dropped []string
-	for _, t := range slices.Concat(r.Plan.phases...) {
+	for _, t := range r.foreground() {
 		isNewFailure := func(c Check) bool {
 			hasPassed := log.Header.Baseline.Verdicts[c.ID] == reports.Pass
 			return hasPassed && !c.WithFaults && slices.Contains(c.Scenarios, t.ID) && b.evaluate(c).Verdict.IsFailure()
@@ -114,17 +137,17 @@ func (b *evaluation) hasLostOneConnection(scenario string) bool {
 
 // doubtfulScenarios returns those of inconclusive checks, and of checks that failed unexpectedly while something was slow or
 // may have disturbed them.
-func (r *run[E]) doubtfulScenarios() map[string]bool {
+func (r serverRun[E]) doubtfulScenarios() map[string]bool {
 	r.mu.Lock()
 	log := r.log
 	stalls := slices.Clone(r.stalls)
 	delayed := maps.Clone(r.delayed)
 	r.mu.Unlock()
-	for _, late := range log.Lateness {
-		stalls = append(stalls, stall{from: late.From, to: late.To, worst: late.Worst})
-	}
+	stalls = append(stalls, stallsOfTool(&log)...)
 	disturbed := map[string]bool{}
-	for _, t := range slices.Concat(r.Plan.phases...) {
+	repeatable := map[string]bool{}
+	for _, t := range r.foreground() {
+		repeatable[t.ID] = t.Repeatable
 		if r.Plan.options.disturbanceOf(t.Writes) != "" {
 			disturbed[t.ID] = true
 		}
@@ -136,6 +159,10 @@ func (r *run[E]) doubtfulScenarios() map[string]bool {
 	b := r.evaluationOf(&log)
 	doubtful := map[string]bool{}
 	for _, c := range r.Plan.Checks() {
+		if !slices.ContainsFunc(c.Scenarios, func(id string) bool { return repeatable[id] }) {
+			continue
+		}
+
 		result := b.evaluate(c)
 		failed := (result.Verdict == reports.Fail || result.Verdict == reports.Untestable) && !isExpected(log.Expectations, c, result)
 		hasOtherCause := func(id string) bool { return disturbed[id] || delayed[id] || b.stalled(id, stalls) }
@@ -149,6 +176,14 @@ func (r *run[E]) doubtfulScenarios() map[string]bool {
 		}
 	}
 	return doubtful
+}
+
+// stallsOfTool returns the periods in which this process ran late.
+func stallsOfTool(log *reports.Log) (all []stall) {
+	for _, late := range log.Lateness {
+		all = append(all, stall{from: late.From, to: late.To, worst: late.Worst})
+	}
+	return all
 }
 
 // disturbanceOf returns the cause in Options.Disturbed for one of the writes, "" if there is none.
@@ -233,7 +268,7 @@ func (b *evaluation) evaluateLast(c Check) reports.Result {
 		return first
 	}
 	repeated, recorded := again(c, b.log)
-	if !recorded {
+	if !recorded || b.isSecondNeedless(c, first) {
 		return first
 	}
 	second := b.evaluate(repeated)
@@ -247,6 +282,15 @@ func (b *evaluation) evaluateLast(c Check) reports.Result {
 		return inconclusive(second, "the server or the test machine was still busy during the second recording")
 	}
 	return second
+}
+
+// isSecondNeedless reports whether a second recording ran beside the first as a precaution, and nothing puts the first result in doubt.
+func (b *evaluation) isSecondNeedless(c Check, first reports.Result) bool {
+	isNeeded := func(id string) bool {
+		ranAfterwards := b.ends[id+secondRecording].Started >= b.ends[id].Ended
+		return ranAfterwards || b.log.Header.Target.InCluster || b.hasLostOneConnection(id) || b.stalled(id, stallsOfTool(b.log))
+	}
+	return first.Verdict != reports.Inconclusive && !slices.ContainsFunc(c.Scenarios, isNeeded)
 }
 
 const (

@@ -83,7 +83,7 @@ func (s *sharedRestart) releaseIfAllWait() {
 }
 
 // runSharingRestart runs all scenarios of a phase at once, and returns when they have ended.
-func (r *run[E]) runSharingRestart(ctx context.Context, phase []Scenario[E]) {
+func (r serverRun[E]) runSharingRestart(ctx context.Context, phase []Scenario[E]) {
 	if ctx.Err() != nil {
 		return
 	}

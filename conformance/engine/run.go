@@ -47,7 +47,10 @@ type Observer interface {
 func Run[E any](ctx context.Context, s Session[E]) (*reports.Log, error) {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	r := &run[E]{Session: s, start: time.Now(), stop: stop, decoded: decodeCache{}, delayed: map[string]bool{}}
+	r := &run[E]{
+		Session: s, start: time.Now(), stop: stop, decoded: decodeCache{}, delayed: map[string]bool{},
+		states: map[string]scenarioState{}, loadAllowed: make(chan struct{}),
+	}
 	r.open()
 	r.observe(func(o Observer) { o.RunStarted(r.log.Plan) })
 	r.record(ctx)
@@ -85,24 +88,13 @@ func (r *run[E]) record(ctx context.Context) {
 	defer done()
 	var monitors sync.WaitGroup
 	monitors.Go(func() { r.watchTime(recording) })
-	monitors.Go(func() { r.watchTarget(ctx, recording) })
+	monitors.Go(func() { r.reportProgress(recording) })
 
-	var last []Scenario[E]
-	for _, phase := range r.Plan.phases {
-		switch {
-		case phase[0].Last && !r.Plan.options.OneTargetEach:
-			last = append(last, phase...)
-		case sharesRestart(phase[0], r.Plan.options):
-			r.runSharingRestart(ctx, phase)
-		default:
-			r.runPhase(ctx, phase, r.Plan.options.maxLive())
-		}
+	r.recordOnAllServers(ctx)
+	if len(r.repeated) > 0 {
+		r.write(repetitionNote(r.repeated, r.repeatedAtOnce, r.Plan.options, r.dropped))
 	}
 
-	r.repeat(ctx)
-	if len(last) > 0 {
-		r.runPhase(ctx, last, 1)
-	}
 	done()
 	monitors.Wait()
 	if cause := context.Cause(ctx); cause != nil {

@@ -3,49 +3,124 @@ package engine
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// phases schedules scenarios: first the shared ones in parallel, then the quiet ones in parallel, then each exclusive one alone, then
-// those that restart the target in parallel, then each destructive one alone. So no exclusive scenario meets a target that has just
-// started, and no restart meets one that is damaged. With Options.OneTargetEach, the last three run together with the shared ones.
-// Within a phase, the longest starts first.
+// stage is a part of the schedule of a target. In this order, no exclusive scenario meets a target that has just restarted, and no
+// restart meets one that is damaged.
+type stage int
+
+const (
+	waitingStage     stage = iota // in parallel, and beside the next three stages
+	sharedStage                   // in parallel
+	quietStage                    // in parallel
+	loadStage                     // in parallel
+	exclusiveStage                // each scenario alone
+	restartStage                  // in parallel, with shared restarts
+	destructiveStage              // each scenario alone
+)
+
+func stageOf[E any](t Scenario[E], o Options) stage {
+	isParallel := t.Class == Shared || (o.OneTargetEach && t.Server == nil)
+	followsNeeds := o.Waits && o.Budget == 0 // a budget keeps more scenarios if they all start together
+
+	switch {
+	case t.Class == Quiet:
+		return quietStage
+	case isParallel && followsNeeds && t.Needs == NeedsTime:
+		return waitingStage
+	case isParallel && followsNeeds && t.Needs == NeedsCPU:
+		return loadStage
+	case isParallel:
+		return sharedStage
+	case t.Class == Destructive:
+		return destructiveStage
+	case t.RestartsAfter > 0:
+		return restartStage
+	}
+	return exclusiveStage
+}
+
+// phases returns the phases of the first target, and then those of each further one in the order of their starts.
 func phases[E any](scenarios []Scenario[E], o Options) [][]Scenario[E] {
-	var together, quiet, restarting []Scenario[E]
-	var exclusive, destructive [][]Scenario[E]
-	for _, class := range []Class{Shared, Quiet, Exclusive, Destructive} {
-		for _, t := range scenarios {
-			switch {
-			case t.Class != class:
-			case class == Quiet:
-				quiet = append(quiet, t)
-			case class == Shared || o.OneTargetEach:
-				together = append(together, t)
-			case sharesRestart(t, o):
-				restarting = append(restarting, t)
-			case class == Exclusive:
-				exclusive = append(exclusive, []Scenario[E]{t})
-			default:
-				destructive = append(destructive, []Scenario[E]{t})
-			}
+	byName := map[string][]Scenario[E]{}
+	for _, t := range scenarios {
+		byName[t.Server.name()] = append(byName[t.Server.name()], t)
+	}
+	first := byName[""]
+	delete(byName, "")
+
+	var further [][]Scenario[E]
+	for _, name := range slices.Sorted(maps.Keys(byName)) {
+		further = append(further, byName[name])
+	}
+	slices.SortStableFunc(further, func(a, b []Scenario[E]) int { return cmp.Compare(phaseLength(b, 1), phaseLength(a, 1)) })
+
+	// A first target without scenarios saves the start of a further one.
+	plain := slices.IndexFunc(further, func(group []Scenario[E]) bool { return !group[0].Server.HasSettings() })
+	if len(first) == 0 && plain >= 0 && !o.OneTargetEach {
+		first = further[plain]
+		further = slices.Delete(further, plain, plain+1)
+		for i := range first {
+			first[i].Server = nil
 		}
 	}
-	var all [][]Scenario[E]
-	for _, phase := range slices.Concat([][]Scenario[E]{together, quiet}, exclusive, restartPhases(restarting, o.maxLive()), destructive) {
-		if len(phase) > 0 {
-			slices.SortStableFunc(phase, func(a, b Scenario[E]) int { return cmp.Compare(b.Duration, a.Duration) })
-			all = append(all, phase)
-		}
+
+	all := phasesOfTarget(first, o)
+	for _, group := range further {
+		all = append(all, phasesOfTarget(group, o)...)
 	}
 	return all
 }
 
-// sharesRestart reports whether a scenario runs in a phase of scenarios that restart the same target.
-func sharesRestart[E any](t Scenario[E], o Options) bool {
-	return t.Class == Exclusive && t.RestartsAfter > 0 && !o.OneTargetEach
+// phasesOfTarget schedules the scenarios of one target by their stages. Within a phase, the longest starts first.
+func phasesOfTarget[E any](scenarios []Scenario[E], o Options) (all [][]Scenario[E]) {
+	byStage := map[stage][]Scenario[E]{}
+	for _, class := range []Class{Shared, Quiet, Exclusive, Destructive} {
+		for _, t := range scenarios {
+			if s := stageOf(t, o); t.Class == class {
+				byStage[s] = append(byStage[s], t)
+			}
+		}
+	}
+
+	for _, s := range slices.Sorted(maps.Keys(byStage)) {
+		switch s {
+		case exclusiveStage, destructiveStage:
+			all = slices.AppendSeq(all, slices.Chunk(byStage[s], 1))
+		case restartStage:
+			all = append(all, restartPhases(byStage[s], o.maxLive())...)
+		default:
+			all = append(all, byStage[s])
+		}
+	}
+
+	for _, phase := range all {
+		slices.SortStableFunc(phase, func(a, b Scenario[E]) int { return cmp.Compare(b.Duration, a.Duration) })
+	}
+	return all
+}
+
+// byServer splits the phases of a plan by target. The first target comes first, even if it has no phases.
+func byServer[E any](phases [][]Scenario[E]) [][][]Scenario[E] {
+	all := make([][][]Scenario[E], 1)
+	name := ""
+	for _, phase := range phases {
+		if phase[0].Server.name() != name {
+			name = phase[0].Server.name()
+			all = append(all, nil)
+		}
+		all[len(all)-1] = append(all[len(all)-1], phase)
+	}
+	return all
+}
+
+func needsCPU[E any](phase []Scenario[E]) bool {
+	return slices.ContainsFunc(phase, func(t Scenario[E]) bool { return t.Needs == NeedsCPU })
 }
 
 // restartPhases returns as few phases as possible whose scenarios can all run at once. Each scenario lasts longer by the time for
@@ -59,15 +134,6 @@ func restartPhases[E any](scenarios []Scenario[E], maxLive int) (all [][]Scenari
 		all = append(all, phase)
 	}
 	return all
-}
-
-// length returns the length of all phases when at most maxLive scenarios run at once.
-func length[E any](phases [][]Scenario[E], maxLive int) time.Duration {
-	var total time.Duration
-	for _, phase := range phases {
-		total += phaseLength(phase, maxLive)
-	}
-	return total
 }
 
 // phaseLength returns the length of one phase: each scenario, in order, starts in the slot that is free first.

@@ -38,6 +38,17 @@ const (
 // Options.Destructive, which the caller also sets for targets that the tool started.
 func (c Class) ChangesWholeTarget() bool { return c == Exclusive || c == Destructive }
 
+// Need is what a scenario needs of the test machine. Without one, it measures time and needs prompt answers.
+type Need string
+
+const (
+	// NeedsTime is for a scenario that mostly waits. With Options.Waits, it runs beside the others.
+	NeedsTime Need = "time"
+	// NeedsCPU is for a scenario that keeps its target busy. With Options.Waits or on a further target, it starts when the shared and
+	// quiet scenarios of the first target have measured their times.
+	NeedsCPU Need = "cpu"
+)
+
 // Optional is a group of scenarios that are left out like slow ones.
 const Optional = "optional"
 
@@ -50,6 +61,11 @@ type Scenario[E any] struct {
 	// Description is one sentence for readers of plans and reports.
 	Description string
 	Class       Class
+	Needs       Need
+	// Server is the further target of the scenario, nil for the first target. The environment must then be a ServerStarter.
+	Server *Server
+	// Cases returns how often the scenario plans to call Recorder.CountCase. It may be nil.
+	Cases func() int
 	// Group is the slow group of the scenario, empty if every run records it.
 	Group string
 	// Duration is the planned length, from which the plan calculates the length of the run.

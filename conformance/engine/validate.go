@@ -58,6 +58,9 @@ func validateTimeline[E any](v *validation, area string, t Scenario[E]) {
 	if t.Duration <= 0 {
 		v.wrong("scenario %q: expected a planned length, found %v", t.ID, t.Duration)
 	}
+	if t.Server != nil && t.Server.Name == "" {
+		v.wrong("scenario %q: expected a name for its server, found none", t.ID)
+	}
 	if t.Run == nil {
 		v.wrong("scenario %q: expected a Run function, found none", t.ID)
 	}

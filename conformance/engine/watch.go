@@ -67,7 +67,7 @@ func (e *targetLost) Unwrap() error { return e.err }
 
 // watchTarget ends the run when several probes of the target fail in a row. It also probes after the recording, so that the
 // last scenarios are not evaluated if the target has stopped.
-func (r *run[E]) watchTarget(ctx, recording context.Context) {
+func (r serverRun[E]) watchTarget(ctx, recording context.Context) {
 	misses := 0
 	refusals := 0
 	trusted := time.Duration(0)
@@ -117,8 +117,8 @@ func (r *run[E]) hasAnswerSince(moment time.Duration) bool {
 	return false
 }
 
-func (r *run[E]) probe(ctx context.Context) error {
+func (r serverRun[E]) probe(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, probeWithin)
 	defer cancel()
-	return r.Environment.Alive(ctx)
+	return r.env.Alive(ctx)
 }

@@ -57,7 +57,8 @@ type storedCopy struct {
 
 func (s *Sweep) restartScenario() engine.Scenario[*fixtures.Target] {
 	return engine.Scenario[*fixtures.Target]{
-		ID: RestartScenario, Class: engine.Exclusive, Duration: plannedTime, RestartsAfter: time.Second, Waiting: s.timeLimit(),
+		ID: RestartScenario, Class: engine.Exclusive, Needs: engine.NeedsCPU,
+		Duration: plannedTime, RestartsAfter: time.Second, Waiting: s.timeLimit(),
 		Description: "Each kind of stored item is written before and after the server is killed. Two more restarts follow.",
 		Run: func(ctx context.Context, target *fixtures.Target, rec *engine.Recorder) error {
 			return s.newRun(target).recordRestarts(ctx, rec)

@@ -39,6 +39,9 @@ func NeedsLogin(scenario string) bool {
 	return scenario == scenarioOf(description.AuthArea, false) || scenario == scenarioOf(description.AuthArea, true)
 }
 
+// ReadsLog reports whether a scenario reads what the other cases have left in the log of their server.
+func ReadsLog(scenario string) bool { return scenario == requestsScenario || scenario == jobsScenario }
+
 // Options describe the server.
 type Options struct {
 	Subject Subject
@@ -52,6 +55,8 @@ type Options struct {
 	// NoDatabase is why the checks of data in the database do not apply, or empty.
 	NoDatabase string
 	HasConsole bool
+	// HasLogin is true if the run logs in to its first server.
+	HasLogin bool
 	// HasLog is true if the run can read the errors in the log of the server.
 	HasLog    bool
 	IsCluster bool
@@ -192,7 +197,8 @@ func examplesOf(r *description.Route) []*testCase {
 func (s *Sweep) scenario(a *description.Area, isHarmful bool) engine.Scenario[*fixtures.Target] {
 	id := scenarioOf(a.Name, isHarmful)
 	scenario := engine.Scenario[*fixtures.Target]{
-		ID: id, Class: engine.Shared, Duration: plannedTime, Waiting: s.timeLimit(),
+		ID: id, Class: engine.Shared, Needs: engine.NeedsCPU, Duration: plannedTime, Waiting: s.timeLimit(),
+		Cases:       func() int { return s.countAttempts(s.selected[id]) },
 		Description: fmt.Sprintf("Each route of the area %s gets a fixed list of cases. Those that differ from Nacos are repeated.", a.Name),
 		Run: func(ctx context.Context, target *fixtures.Target, rec *engine.Recorder) error {
 			return s.newRun(target).record(ctx, s.selected[id], rec)
@@ -206,6 +212,17 @@ func (s *Sweep) scenario(a *description.Area, isHarmful bool) engine.Scenario[*f
 		scenario.Description = fmt.Sprintf("The routes of the area %s get the cases that can spoil a server, such as blank names.", a.Name)
 	}
 	return scenario
+}
+
+// countAttempts returns how many attempts the cases need if none differs.
+func (s *Sweep) countAttempts(cases []*testCase) int {
+	cases = slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool { return s.obstacleTo(c) != "" })
+	if !s.keepsAnswers() {
+		return len(cases)
+	}
+
+	further := s.newRun(nil).newCollector(nil, nil).furtherRounds(cases)
+	return len(cases) + len(slices.Concat(further...))
 }
 
 // record sends the cases that the server can get, and writes an event for each attempt.
@@ -298,6 +315,7 @@ func (a *attempt) writeEvents(c *testCase, rec *engine.Recorder) {
 	if !c.isStrict {
 		observed.Wording.Text = ""
 	}
+	rec.CountCase()
 	rec.Fact(c.check(), attemptEvent{
 		Case: c.name, Observed: observed, IsSlow: a.isSlow, IsLost: a.provesLoss(), Requests: len(a.exchanges),
 		HasBaseline: a.Baseline != nil && c.hasWholeAnswers(), IsCompared: isCompared, HasChanged: isCompared && a.differs(c),
@@ -306,6 +324,7 @@ func (a *attempt) writeEvents(c *testCase, rec *engine.Recorder) {
 
 // writeCount records an attempt that no check evaluates, for the load of the run.
 func (a *attempt) writeCount(rec *engine.Recorder) {
+	rec.CountCase()
 	rec.Fact("further attempt", struct {
 		Requests int `json:"requests"`
 	}{len(a.exchanges)})

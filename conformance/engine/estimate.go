@@ -1,0 +1,164 @@
+package engine
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"time"
+)
+
+// ProgressObserver is an Observer that gets the number of sent cases and the estimated rest of the run, once a second.
+type ProgressObserver interface {
+	Advanced(sent, total int, left time.Duration)
+}
+
+// scenarioState says how far a scenario is that has started. Its times count from the start of the run.
+type scenarioState struct {
+	started, ended time.Duration
+	hasEnded       bool
+	sentCases      int
+}
+
+// estimator calculates the rest of a run from its plan and the measured pace.
+type estimator[E any] struct {
+	*Plan[E]
+	// cases has the results of Scenario.Cases, and states the scenarios that have started.
+	cases  map[string]int
+	states map[string]scenarioState
+	now    time.Duration
+}
+
+// estimator returns the estimator of a run that has not begun.
+func (p *Plan[E]) estimator() estimator[E] {
+	e := estimator[E]{Plan: p, cases: map[string]int{}}
+	for _, t := range slices.Concat(p.phases...) {
+		if t.Cases != nil {
+			e.cases[t.ID] = t.Cases()
+		}
+	}
+	return e
+}
+
+// countCases returns how many cases were sent, and how many are still to come.
+func (e estimator[E]) countCases() (sent, unsent int) {
+	for id := range e.cases {
+		sent += e.states[id].sentCases
+		unsent += e.unsentCases(id)
+	}
+	return sent, unsent
+}
+
+func (e estimator[E]) unsentCases(scenario string) int {
+	if e.states[scenario].hasEnded {
+		return 0
+	}
+	return max(0, e.cases[scenario]-e.states[scenario].sentCases)
+}
+
+// timePerCase returns the pace of all targets together. The planned pace counts like a quarter of all cases, because the first cases
+// are slow: they wait for their data, on a cold server.
+func (e estimator[E]) timePerCase() time.Duration {
+	first, last := e.now, time.Duration(0)
+	for id := range e.cases {
+		state, hasStarted := e.states[id]
+		if !hasStarted {
+			continue
+		}
+
+		first = min(first, state.started)
+		last = max(last, state.ended)
+		if !state.hasEnded {
+			last = e.now
+		}
+	}
+
+	sent, unsent := e.countCases()
+	assumed := 1 + (sent+unsent)/4
+	return (max(0, last-first) + time.Duration(assumed)*e.options.TimePerCase) / time.Duration(sent+assumed)
+}
+
+// left returns the time until the last target has finished, or until all cases are sent if that is later.
+func (e estimator[E]) left() time.Duration {
+	all := byServer(e.phases)
+	isAfterQuiet := func(phase []Scenario[E]) bool {
+		stage := stageOf(phase[0], e.options)
+		return stage == waitingStage || stage > quietStage
+	}
+	untilLoad := e.leftOn(slices.DeleteFunc(slices.Clone(all[0]), isAfterQuiet), 0)
+
+	var left time.Duration
+	for _, phases := range all {
+		left = max(left, e.leftOn(phases, untilLoad))
+	}
+	if _, unsent := e.countCases(); len(all) > 1 {
+		left = max(left, untilLoad+time.Duration(unsent)*e.timePerCase())
+	}
+	return left
+}
+
+// leftOn returns the rest of the phases of one target, in the order of recordPhases.
+func (e estimator[E]) leftOn(phases [][]Scenario[E], untilLoad time.Duration) time.Duration {
+	var foreground, background time.Duration
+	for _, phase := range phases {
+		stage := stageOf(phase[0], e.options)
+		if stage >= exclusiveStage {
+			foreground = max(foreground, background)
+		}
+		if phase[0].Server != nil && needsCPU(phase) {
+			foreground = max(foreground, untilLoad)
+		}
+
+		if stage == waitingStage {
+			background = e.leftOf(phase)
+		} else {
+			foreground += e.leftOf(phase)
+		}
+	}
+	return max(foreground, background)
+}
+
+// leftOf returns the rest of one phase.
+func (e estimator[E]) leftOf(phase []Scenario[E]) time.Duration {
+	var rest []Scenario[E]
+	unsent := 0
+	for _, t := range phase {
+		state, hasStarted := e.states[t.ID]
+		if hasStarted {
+			t.Duration -= e.now - state.started
+		}
+		if !state.hasEnded && t.Duration > 0 {
+			rest = append(rest, t)
+		}
+		unsent += e.unsentCases(t.ID)
+	}
+	return max(phaseLength(rest, e.options.maxLive()), time.Duration(unsent)*e.timePerCase())
+}
+
+// noteState changes the state of a scenario.
+func (r *run[E]) noteState(scenario string, change func(*scenarioState)) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+
+	state := r.states[scenario]
+	change(&state)
+	r.states[scenario] = state
+}
+
+// reportProgress informs a ProgressObserver until the recording ends.
+func (r *run[E]) reportProgress(recording context.Context) {
+	observer, isInterested := r.Observer.(ProgressObserver)
+	if !isInterested {
+		return
+	}
+
+	e := r.Plan.estimator()
+	for pause(recording, time.Second) {
+		r.mu.Lock()
+		e.states = maps.Clone(r.states)
+		r.mu.Unlock()
+
+		e.now = time.Since(r.start)
+		sent, unsent := e.countCases()
+		r.observe(func(Observer) { observer.Advanced(sent, sent+unsent, e.left()) })
+	}
+}

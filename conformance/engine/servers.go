@@ -1,0 +1,165 @@
+package engine
+
+import (
+	"context"
+	"slices"
+	"sync"
+)
+
+// Server describes a further target. Scenarios that give the same name share one, and are scheduled there by their classes.
+type Server struct {
+	Name string
+	// Properties and Files are the settings in which it differs from the first target. The engine only passes them on.
+	Properties, Files map[string]string
+}
+
+// HasSettings reports whether the first target cannot stand in for the server. The receiver may be nil.
+func (s *Server) HasSettings() bool { return s != nil && len(s.Properties)+len(s.Files) > 0 }
+
+// name returns "" for the first target.
+func (s *Server) name() string {
+	if s == nil {
+		return ""
+	}
+	return s.Name
+}
+
+// ServerStarter is an Environment that can start further targets.
+type ServerStarter[E any] interface {
+	// WithServer starts a target, calls use, and stops the target. It may first wait until the machine has room for it. An error
+	// means that use was not called.
+	WithServer(ctx context.Context, s Server, use func(context.Context, Environment[E])) error
+}
+
+// serverRun is the part of a run on one target.
+type serverRun[E any] struct {
+	*run[E]
+	env    Environment[E]
+	phases [][]Scenario[E]
+	// isFirst is false for a further target.
+	isFirst bool
+}
+
+// recordOnAllServers returns when the scenarios of all targets have ended.
+func (r *run[E]) recordOnAllServers(ctx context.Context) {
+	var further sync.WaitGroup
+	defer further.Wait()
+
+	all := byServer(r.Plan.phases)
+	further.Go(func() {
+		for _, phases := range all[1:] {
+			// One start at a time leaves CPU time to the scenarios that measure time.
+			started := make(chan struct{})
+			further.Go(func() { r.recordOnFurther(ctx, phases, started) })
+			<-started
+		}
+	})
+
+	first := serverRun[E]{run: r, env: r.Environment, phases: all[0], isFirst: true}
+	first.recordAndWatch(ctx)
+}
+
+// recordOnFurther starts the target of the phases, and records them. It closes started when the start has ended.
+func (r *run[E]) recordOnFurther(ctx context.Context, phases [][]Scenario[E], started chan<- struct{}) {
+	err := Untestable("a further server is needed, which this run cannot start")
+	if starter, canStart := r.Environment.(ServerStarter[E]); canStart {
+		err = starter.WithServer(ctx, *phases[0][0].Server, func(ctx context.Context, env Environment[E]) {
+			close(started)
+			serverRun[E]{run: r, env: env, phases: phases}.recordAndWatch(ctx)
+		})
+	}
+	if err == nil {
+		return
+	}
+
+	close(started)
+	failed := serverRun[E]{run: r, env: unavailable[E]{r.Environment, err}}
+	for _, t := range slices.Concat(phases...) {
+		failed.runScenario(ctx, t)
+	}
+}
+
+// unavailable is the environment of a target that has not started.
+type unavailable[E any] struct {
+	Environment[E]
+	err error
+}
+
+func (u unavailable[E]) Lease(context.Context, string, Class) (none E, _ func(), _ error) {
+	return none, nil, u.err
+}
+
+// recordAndWatch records the phases, and ends the whole run if the target stops answering.
+func (r serverRun[E]) recordAndWatch(ctx context.Context) {
+	var monitor sync.WaitGroup
+	defer monitor.Wait()
+
+	recording, done := context.WithCancel(ctx)
+	defer done()
+
+	monitor.Go(func() { r.watchTarget(ctx, recording) })
+	r.recordPhases(ctx)
+}
+
+// recordPhases records the phases in their order, and repeats the scenarios whose results prove nothing.
+func (r serverRun[E]) recordPhases(ctx context.Context) {
+	o := r.Plan.options
+	var background sync.WaitGroup
+	defer background.Wait()
+
+	var last []Scenario[E]
+	for _, phase := range r.phases {
+		stage := stageOf(phase[0], o)
+		if stage > quietStage {
+			r.allowLoad()
+		}
+		if stage >= exclusiveStage {
+			background.Wait()
+		}
+		if !r.isFirst && needsCPU(phase) {
+			<-r.loadAllowed
+		}
+
+		switch {
+		case stage == waitingStage:
+			r.recordInBackground(ctx, phase, &background)
+		case stage == destructiveStage && phase[0].Last:
+			last = append(last, phase...)
+		case stage == restartStage:
+			r.runSharingRestart(ctx, phase)
+		default:
+			r.runPhase(ctx, phase, o.maxLive())
+		}
+	}
+
+	r.allowLoad()
+	r.repeat(ctx)
+	r.runPhase(ctx, last, 1)
+}
+
+// allowLoad lets the scenarios of further targets begin that need CPU time. Only the first target decides that.
+func (r serverRun[E]) allowLoad() {
+	if r.isFirst {
+		r.allowingLoad.Do(func() { close(r.loadAllowed) })
+	}
+}
+
+// recordInBackground starts scenarios that mostly wait. Their second recordings run beside the first ones, because a repetition
+// afterwards would take minutes.
+func (r serverRun[E]) recordInBackground(ctx context.Context, phase []Scenario[E], background *sync.WaitGroup) {
+	var seconds []Scenario[E]
+	for _, t := range phase {
+		if t.Repeatable {
+			t.ID += secondRecording
+			seconds = append(seconds, t)
+		}
+	}
+
+	background.Go(func() { r.runPhase(ctx, phase, len(phase)) })
+	if len(seconds) > 0 {
+		background.Go(func() {
+			pause(ctx, secondRecordingDelay)
+			r.runPhase(ctx, seconds, len(seconds))
+		})
+	}
+}

@@ -1,0 +1,117 @@
+package conformance
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// assignServers gives each scenario its server, and excludes the checks whose settings the source cannot provide. The result does not
+// depend on the machine, so that a baseline of another machine has the same answers.
+func assignServers(all []Suite, o Options) {
+	// A source that starts a server for each scenario needs no groups, and a budget has no time for starts.
+	formsGroups := !o.Source.CanStartNew() && o.Budget == 0 && checkFurther(o.Source, engine.Server{}) == nil
+
+	obstacles := map[string]error{} // by scenario
+	for i := range all {
+		all[i].Scenarios = slices.Clone(all[i].Scenarios) // other runs share them
+		for j := range all[i].Scenarios {
+			t := &all[i].Scenarios[j]
+			switch {
+			case t.Server.HasSettings():
+				obstacles[t.ID] = checkFurther(o.Source, *t.Server)
+			case t.Server != nil && checkFurther(o.Source, *t.Server) != nil:
+				t.Server = nil
+			case t.Server == nil && formsGroups:
+				t.Server = serverFor(*t)
+			}
+		}
+	}
+
+	reasons := map[string]exclusion{} // by check
+	for _, suite := range all {
+		for _, c := range suite.Checks {
+			for _, scenario := range c.Scenarios {
+				if err := obstacles[scenario]; err != nil {
+					reasons[c.ID] = exclusion{reports.ObstacleSetting, "the check starts a server with other settings: " + err.Error()}
+				}
+			}
+		}
+	}
+	exclude(all, reasons)
+}
+
+// serverFor returns the further server of a scenario that names none. The first server keeps the scenarios that measure time or wait.
+func serverFor(t engine.Scenario[*fixtures.Target]) *engine.Server {
+	switch {
+	case t.RestartsAfter > 0:
+		return &engine.Server{Name: "restarts"}
+	case t.Last:
+		return &engine.Server{Name: "harmful"}
+	case t.Needs == engine.NeedsCPU || sweep.ReadsLog(t.ID):
+		return &engine.Server{Name: "sweep"}
+	case t.Class.ChangesWholeTarget():
+		return &engine.Server{Name: "switches"}
+	}
+	return nil
+}
+
+// checkFurther returns what the user must change so that a source can start a server, or nil.
+func checkFurther(source fixtures.Source, s engine.Server) error {
+	further, starts := source.(fixtures.FurtherSource)
+	if !starts {
+		return errors.New("use --dist")
+	}
+	return further.CheckFurther(fixtures.ServerSettings(s))
+}
+
+// WithServer implements engine.ServerStarter.
+func (e environment) WithServer(ctx context.Context, s engine.Server, use func(context.Context, engine.Environment[*fixtures.Target])) error {
+	source, err := e.Source.(fixtures.FurtherSource).StartFurther(ctx, fixtures.ServerSettings(s))
+	if err != nil {
+		return engine.Untestable("a further server (%s) is needed: %w", s.Name, err)
+	}
+	defer source.Close()
+
+	target := source.Target()
+	target.Line = e.Target().Line // a baseline may have chosen them
+	target.Release = e.Target().Release
+	target.UseSystemNetwork()
+
+	further := e
+	further.Source = furtherSource{Source: source, first: e}
+	if !s.HasSettings() { // a warm-up would count against the limits among the settings
+		further.loadClasses(ctx)
+	}
+
+	ctx, stopWatching := watchVisibility(ctx, further)
+	defer stopWatching()
+
+	use(client.WithQueues(ctx), further)
+	return nil
+}
+
+// furtherSource is a further server with the features of the first one.
+type furtherSource struct {
+	fixtures.Source
+	first environment
+}
+
+func (s furtherSource) Feature(name string) fixtures.Support { return s.first.Source.Feature(name) }
+func (s furtherSource) FeatureAnswer(name string) string     { return s.first.FeatureAnswer(name) }
+
+// probeFeatures asks the first server about all features if further servers will need the answers. It may be restarting by then.
+func (e environment) probeFeatures() {
+	if e.CanStartNew() || checkFurther(e.Source, engine.Server{}) != nil {
+		return
+	}
+	for _, name := range fixtures.Features() {
+		e.Source.Feature(name)
+	}
+}
