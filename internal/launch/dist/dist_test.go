@@ -113,9 +113,9 @@ func TestChoiceOfJava(t *testing.T) {
 	g, old, current := NewWithT(t), javaHome(t, "1.8.0_412"), javaHome(t, "21")
 	t.Setenv("JAVA_HOME", old)
 	t.Setenv("PATH", current+"/bin")
-	g.Expect(newRelease(t, "1.4.8").findJava(t.Context(), "")).To(Equal(java{old + "/bin/java", 8}))
+	g.Expect(newRelease(t, "1.4.8").findJava(t.Context(), "")).To(Equal(java{old + "/bin/java", 8, "openjdk version \"1.8.0_412\"\n"}))
 	d := newRelease(t, "3.0.3")
-	g.Expect(d.findJava(t.Context(), "")).To(Equal(java{current + "/bin/java", 21}))
+	g.Expect(d.findJava(t.Context(), "")).To(Equal(java{current + "/bin/java", 21, "openjdk version \"21\"\n"}))
 	g.Expect(d.findJava(t.Context(), old)).Error().To(MatchError(ContainSubstring("expected Java 17 or later for Nacos 3.0.3, found Java 8")))
 	g.Expect(d.findJava(t.Context(), "/none")).Error().To(MatchError(ContainSubstring("--java")))
 }

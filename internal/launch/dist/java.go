@@ -21,7 +21,12 @@ type java struct {
 	path string
 	// version is the feature release: 8 or 17.
 	version int
+	// build is the output of -version.
+	build string
 }
+
+// isHotSpot is false for OpenJ9, which has other options.
+func (j java) isHotSpot() bool { return strings.Contains(j.build, "Server VM") }
 
 var javaVersion = regexp.MustCompile(`version "(?:1\.)?(\d+)`)
 
@@ -71,6 +76,7 @@ func openJava(ctx context.Context, name string) (j java, err error) {
 	if err != nil || found == nil {
 		return j, fmt.Errorf("-version prints: %s", shell.LastLines(string(output)))
 	}
+	j.build = string(output)
 	j.version, err = strconv.Atoi(string(found[1]))
 	return j, err
 }
@@ -88,10 +94,21 @@ var conflicts = []struct{ ofUser, ofDefaults *regexp.Regexp }{
 	{regexp.MustCompile(`^-XX:\+Use\w+GC$`), regexp.MustCompile(`^-XX:\+UseSerialGC$`)},
 }
 
+// hasHugePages reports whether Linux gives large pages only to programs that ask for them. They save page faults, which are costly in
+// virtual machines.
+func hasHugePages() bool {
+	mode, _ := os.ReadFile("/sys/kernel/mm/transparent_hugepage/enabled") // other systems have no such file
+	return strings.Contains(string(mode), "[madvise]")
+}
+
 // options returns the default options of the JVM, without those that conflict with the options of the user.
 func (j java) options(s Settings) []string {
 	// Without load, a quick start matters more than the speed of compiled code.
 	options := append(QuickCompiler(), "-Xms256m", "-Xmx1g", "-XX:+UseSerialGC")
+	options = append(options, "-XX:MetaspaceSize=256m") // otherwise loading the classes causes several full collections
+	if j.isHotSpot() && hasHugePages() {
+		options = append(options, "-XX:+UseTransparentHugePages")
+	}
 	if s.UnderLoad {
 		options = []string{"-Xms512m", "-Xmx2g"}
 	}

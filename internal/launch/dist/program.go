@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"net/netip"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -17,6 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 	"github.com/nacos-tck/nacos-tck/internal/launch/process/supervisor"
 	"github.com/nacos-tck/nacos-tck/internal/launch/shell"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 )
 
@@ -31,7 +33,7 @@ type Settings struct {
 	ContextPath    string
 	Authentication bool
 	Keys           launch.Keys
-	// UnderLoad chooses the JVM options for a load test.
+	// UnderLoad chooses the JVM options for a load test, and makes every start use "java -jar".
 	UnderLoad bool
 	// Console asks for the console of Nacos 3; see StartsConsole.
 	Console bool
@@ -45,22 +47,58 @@ func (d *Distribution) Program(ctx context.Context, s Settings) (*process.Progra
 	if err != nil {
 		return nil, "", err
 	}
-	return &process.Program{
+
+	l := launcher{release: d, java: j, settings: s}
+	program := &process.Program{
 		UsesHost: true, UsesData: true, SetMembers: setMembers,
 		Failure: func(p process.Place) string { return failure(p, j) },
-		Command: func(p process.Place) (supervisor.Command, error) {
-			if err := d.writeHome(p, s); err != nil {
-				return supervisor.Command{}, fmt.Errorf("write the configuration of node %d: %w", p.Node, err)
-			}
-			if s.Starting != nil {
-				s.Starting(p.Node, p.Home)
-			}
-			return supervisor.Command{Args: d.args(j, p, s), Dir: p.Home}, nil
-		},
-	}, fmt.Sprintf("Nacos %s on Java %d", d.Version, j.version), nil
+		Command: func(p process.Place) (supervisor.Command, error) { return l.command(p, l.packed()) },
+	}
+	description := fmt.Sprintf("Nacos %s on Java %d", d.Version, j.version)
+	if s.UnderLoad {
+		return program, description, nil
+	}
+
+	b, obstacle := d.openBuild(ctx, j, s)
+	if obstacle != nil {
+		program.Notice = plaintext.Line(fmt.Sprintf("Nacos %s always starts with java -jar, which is slower: %v", d.Version, obstacle))
+		return program, description, nil
+	}
+
+	b.awaitOrdinaryStart(ctx)
+	program.Attempt = b.attempts(l)
+	return program, description, nil
 }
 
-func (d *Distribution) args(j java, p process.Place, s Settings) []string {
+// launcher makes the commands of nodes.
+type launcher struct {
+	release  *Distribution
+	java     java
+	settings Settings
+}
+
+// packed returns the arguments of the ordinary start.
+func (l launcher) packed() []string { return []string{"-jar", l.release.jar()} }
+
+// command prepares the home of a node. code has the arguments that tell Java what to run.
+func (l launcher) command(p process.Place, code []string) (supervisor.Command, error) {
+	if err := l.release.writeHome(p, l.settings); err != nil {
+		return supervisor.Command{}, fmt.Errorf("write the configuration of node %d: %w", p.Node, err)
+	}
+	if l.settings.Starting != nil {
+		l.settings.Starting(p.Node, p.Home)
+	}
+	return supervisor.Command{Args: l.release.args(l.java, p, l.settings, code...), Dir: p.Home}, nil
+}
+
+func (l launcher) lastAddress(p process.Place) netip.AddrPort {
+	if l.release.StartsConsole(l.settings) {
+		return ConsoleOf(p.Address)
+	}
+	return p.Address
+}
+
+func (d *Distribution) args(j java, p process.Place, s Settings, code ...string) []string {
 	var plugins []string
 	for _, folder := range []string{"", "health", "cmdb", "selector"} {
 		plugins = append(plugins, filepath.Join(d.dir, "plugins", folder))
@@ -89,7 +127,7 @@ func (d *Distribution) args(j java, p process.Place, s Settings) []string {
 		args = append(args, "-D"+name+"="+system[name])
 	}
 	conf := filepath.ToSlash(filepath.Join(p.Home, "conf")) + "/"
-	args = slices.Concat(args, s.JVMOptions, []string{"-jar", d.jar(), "--spring.config.additional-location=file:" + conf})
+	args = slices.Concat(args, s.JVMOptions, code, []string{"--spring.config.additional-location=file:" + conf})
 	if _, err := os.Stat(conf + logSettings); err == nil {
 		args = append(args, "--logging.config="+conf+logSettings)
 	}

@@ -47,6 +47,10 @@ func (d Database) URL() string {
 type Program struct {
 	// Command is called before each start.
 	Command func(Place) (supervisor.Command, error)
+	// Attempt, if not nil, is called in place of Command by a server that has Options.Dial.
+	Attempt func(Place) (Attempt, error)
+	// Notice is a message for the user about the starts, or empty.
+	Notice string
 	// Failure, if not nil, returns why a start has failed, or "". Some servers do not end then.
 	Failure func(Place) string
 	// SetMembers, if not nil, changes the member list of a server that runs.

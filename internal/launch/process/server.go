@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"net"
 	"net/netip"
 	"os"
 	"path/filepath"
@@ -30,6 +31,8 @@ type Options struct {
 	Log string
 	// Env has additional environment variables.
 	Env []string
+	// Dial reaches the ports of the server. It may be nil.
+	Dial func(ctx context.Context, address string) (net.Conn, error)
 	// Config is that of the supervisor, without Output.
 	Config supervisor.Config
 }
@@ -40,6 +43,7 @@ type Server struct {
 	Supervisor *supervisor.Supervisor
 
 	env     []string
+	dial    func(ctx context.Context, address string) (net.Conn, error)
 	secrets redact.Secrets
 	// output is log, or a private file if the output can have secrets.
 	output, log *os.File
@@ -48,13 +52,15 @@ type Server struct {
 	// moved is Place with the addresses that the nodes have now, or nil.
 	moved atomic.Pointer[Place]
 	job   atomic.Pointer[supervisor.Job]
+	// watch is nil unless an Attempt is running.
+	watch atomic.Pointer[watch]
 	// searched is the length of the output that Crashes has seen.
 	searched atomic.Int64
 }
 
 // New prepares a server, but does not start it.
 func New(o Options) (*Server, error) {
-	s := &Server{Place: o.Place, env: o.Env, secrets: o.Program.Secrets}
+	s := &Server{Place: o.Place, env: o.Env, dial: o.Dial, secrets: o.Program.Secrets}
 	s.program.Store(o.Program)
 	err := os.MkdirAll(o.Place.Data(), 0o700)
 	if err != nil {
@@ -93,10 +99,24 @@ func (s *Server) Present() Place { return *cmp.Or(s.moved.Load(), &s.Place) }
 
 // Start runs the program, and does not wait until it answers.
 func (s *Server) Start() error {
-	command, err := s.program.Load().Command(s.Present())
+	s.endWatch()
+
+	p := s.program.Load()
+	if p.Attempt != nil && s.dial != nil {
+		return s.attempt(p)
+	}
+	return s.startOrdinarily(p)
+}
+
+func (s *Server) startOrdinarily(p *Program) error {
+	command, err := p.Command(s.Present())
 	if err != nil {
 		return err
 	}
+	return s.run(command)
+}
+
+func (s *Server) run(command supervisor.Command) error {
 	command.Env = append(command.Env, s.env...)
 	job, err := s.Supervisor.Run(command)
 	if err != nil {
@@ -114,11 +134,22 @@ func (s *Server) Done() <-chan struct{} { return s.job.Load().Done }
 
 // Status returns how the program has ended or why it has failed, or "" while it runs.
 func (s *Server) Status() string {
-	status := s.job.Load().Status()
-	if failure := s.program.Load().Failure; failure != nil {
-		return cmp.Or(s.secrets.Hide(failure(s.Place)), status)
+	if w := s.watch.Load(); w != nil && w.canFallBack {
+		return ""
 	}
-	return status
+	return s.status()
+}
+
+func (s *Server) status() string {
+	status := s.job.Load().Status() // first, because the log of a program that has ended is complete
+	return cmp.Or(s.failure(), status)
+}
+
+func (s *Server) failure() string {
+	if failure := s.program.Load().Failure; failure != nil {
+		return s.secrets.Hide(failure(s.Place))
+	}
+	return ""
 }
 
 // Tail returns the end of the output as one line.
@@ -126,6 +157,11 @@ func (s *Server) Tail() string { return shell.Tail(s.output, s.secrets) }
 
 // Kill ends the program at once.
 func (s *Server) Kill() error {
+	s.endWatch()
+	return s.kill()
+}
+
+func (s *Server) kill() error {
 	if err := s.Supervisor.Signal(syscall.SIGKILL); err != nil {
 		return err
 	}
@@ -135,6 +171,7 @@ func (s *Server) Kill() error {
 
 // Stop asks the program to shut down, and kills it if that takes too long.
 func (s *Server) Stop(ctx context.Context) (inTime bool, err error) {
+	s.endWatch()
 	if err := s.Supervisor.Signal(syscall.SIGTERM); err != nil {
 		return false, err
 	}
@@ -156,7 +193,10 @@ func (s *Server) Restart(ctx context.Context) error {
 }
 
 // Close ends the program and completes the log. The caller removes Place.Home.
-func (s *Server) Close() error { return errors.Join(s.Supervisor.Close(), s.closeLog()) }
+func (s *Server) Close() error {
+	s.endWatch()
+	return errors.Join(s.Supervisor.Close(), s.closeLog())
+}
 
 func (s *Server) closeLog() (err error) {
 	if s.output != s.log {

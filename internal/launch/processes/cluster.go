@@ -52,6 +52,12 @@ type processes struct {
 // Start runs the nodes and waits until they are ready. After an error only their output is left. A cluster with network namespaces
 // is also a cluster.Capturer, and only Target.Dial reaches its nodes.
 func Start(ctx context.Context, o Options) (cluster.Cluster, error) {
+	for _, p := range append([]*process.Program{o.Program}, o.Upgrades...) {
+		if p.Notice != "" {
+			o.Say("%s", p.Notice)
+		}
+	}
+
 	const attempts = 3
 	for attempt := 1; ; attempt++ {
 		c, err := start(ctx, o)
@@ -202,7 +208,7 @@ func (c *processes) reachDatabase() (process.Database, error) {
 // addNode makes all that a node needs before it starts.
 func (c *processes) addNode(place process.Place) (err error) {
 	n := &node{}
-	o := process.Options{Place: place, Program: c.options.Program}
+	o := process.Options{Place: place, Program: c.options.Program, Dial: dialLoopback}
 	if o.Log, err = c.options.LogFile(cmp.Or(c.options.LogDir, c.dir.Path), place.Node); err != nil {
 		return err
 	}
@@ -223,6 +229,7 @@ func (c *processes) addNode(place process.Place) (err error) {
 	}
 	if c.network != nil {
 		o.Config = c.network.next(o.Config)
+		o.Dial = c.network.dial
 	}
 	if n.Server, err = process.New(o); err != nil {
 		return err
@@ -232,6 +239,10 @@ func (c *processes) addNode(place process.Place) (err error) {
 	}
 	c.nodes = append(c.nodes, n)
 	return nil
+}
+
+func dialLoopback(ctx context.Context, address string) (net.Conn, error) {
+	return new(net.Dialer).DialContext(ctx, "tcp", address)
 }
 
 func (c *processes) detect(ctx context.Context) (err error) {

@@ -54,6 +54,9 @@ func (j *Job) Status() string {
 	}
 }
 
+// Succeeded reports whether the command has ended with the exit code 0.
+func (j *Job) Succeeded() bool { return j.Status() == "exit status 0" }
+
 func erase(dir string) error {
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
