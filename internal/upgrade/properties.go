@@ -1,6 +1,10 @@
 package upgrade
 
-import "github.com/nacos-tck/nacos-tck/internal/release"
+import (
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/internal/release"
+)
 
 // Rename is a property that a release reads under a new name.
 type Rename struct {
@@ -14,38 +18,40 @@ type Rename struct {
 // tokenSecret is the first name of the secret that signs tokens.
 const tokenSecret = "nacos.core.auth.default.token.secret.key"
 
-// renames is in the order of the releases. Where two old names have one new name, the later row decides.
-//
-// Nacos 3.3 still reads most old names, but a new name wins even if it is empty, and its shipped file has the new names.
-// Sources: the shipped properties of 2.1.0 and 3.0.3; the upgrade manual and the list of system parameters of 3.3.
-var renames = []Rename{
-	{Since: "2.1.0", Old: tokenSecret, New: "nacos.core.auth.plugin.nacos.token.secret.key"},
-	{Since: "2.1.0", Old: "nacos.core.auth.default.token.expire.seconds", New: "nacos.core.auth.plugin.nacos.token.expire.seconds"},
+// NewName is the name that a setting has since a release.
+type NewName struct {
+	Since, To string
+	Old       OldName
+}
 
-	// The console of Nacos 3 would take the old names for its own.
-	{Since: "3.0.0", Old: "server.port", New: "nacos.server.main.port", OldNameHarms: true},
-	{Since: "3.0.0", Old: "server.servlet.contextPath", New: "nacos.server.contextPath", OldNameHarms: true},
-	{Since: "3.0.0", Old: "server.servlet.context-path", New: "nacos.server.contextPath", OldNameHarms: true},
+// OldName says what a release does with the old name of a setting.
+type OldName string
 
-	{Since: "3.3.0", Old: "nacos.core.auth.system.type", New: "nacos.plugin.auth.type"},
-	{Since: "3.3.0", Old: "nacos.core.auth.caching.enabled", New: "nacos.plugin.auth.nacos.caching.enabled"},
-	{Since: "3.3.0", Old: "nacos.core.auth.plugin.nacos.token.secret.key", New: "nacos.plugin.auth.nacos.token.secret.key"},
-	{Since: "3.3.0", Old: "nacos.core.auth.plugin.nacos.token.expire.seconds", New: "nacos.plugin.auth.nacos.token.expire.seconds"},
-	{Since: "3.3.0", Old: "nacos.core.auth.plugin.nacos.token.cache.enable", New: "nacos.plugin.auth.nacos.token.cache.enable"},
-	{Since: "3.3.0", Old: "nacos.core.auth.nacos.anonymous.ai.enabled", New: "nacos.plugin.auth.nacos.anonymous.ai.enabled"},
-	{Since: "3.3.0", Old: "nacos.plugin.control.manager.type", New: "nacos.plugin.control.type"},
-	{Since: "3.3.0", Old: "spring.datasource.platform", New: "nacos.plugin.datasource-dialect.type"},
-	{Since: "3.3.0", Old: "spring.sql.init.platform", New: "nacos.plugin.datasource-dialect.type"},
+// What becomes of an old name.
+const (
+	OldIsIgnored    OldName = ""
+	OldIsRead       OldName = "read"       // unless the new name is set, even to nothing
+	OldIsOverridden OldName = "overridden" // read, but the shipped file sets the new name
+	OldIsReused     OldName = "reused"     // the console takes it too
+	OldIsFatal      OldName = "fatal"      // the console takes it too, and then does not start
+)
+
+// IsBetween reports whether the new name comes after the release from, up to the release to.
+func (n NewName) IsBetween(from, to string) bool {
+	return n.To != "" && release.Compare(from, n.Since) < 0 && release.Compare(to, n.Since) >= 0
 }
 
 // Renames returns the properties that get a new name after the release from, up to the release to. Apply them in their order, because
 // a property can be renamed twice. An empty from is older than all releases.
 func Renames(from, to string) (between []Rename) {
-	for _, r := range renames {
-		if release.Compare(from, r.Since) < 0 && release.Compare(to, r.Since) >= 0 {
-			between = append(between, r)
+	for _, s := range settings() {
+		if n := s.Renamed; n.IsBetween(from, to) {
+			between = append(between, Rename{Old: s.Name, New: n.To, Since: n.Since, OldNameHarms: n.Old == OldIsReused || n.Old == OldIsFatal})
 		}
 	}
+
+	slices.SortStableFunc(between, func(a, b Rename) int { return release.Compare(a.Since, b.Since) })
+
 	return between
 }
 
