@@ -29,6 +29,9 @@ func readLog(path string) (clientLog, error) {
 	}
 	defer file.Close()
 	text, err := io.ReadAll(inputfile.NewTextReader(file))
+	if err == nil {
+		err = inputfile.CheckText(text)
+	}
 	if err != nil {
 		return "", fmt.Errorf("log of the client: %w", err)
 	}

@@ -3,6 +3,7 @@ package compare
 import (
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/bench/internal/identity"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 )
 
@@ -98,6 +99,24 @@ func ResultsWithin(before, after *result.Run, maxRegression float64) Comparison 
 		disturbed:     wasDisturbed(before, after),
 	}
 	return t.compare(doubtsAboutResults(before, after))
+}
+
+// AcrossSettings is ResultsWithin for results of which only one may have had authentication. A gate must not use it, because
+// the saved work would hide a regression.
+func AcrossSettings(before, after *result.Run, maxRegression float64) Comparison {
+	var note string
+	switch {
+	case identity.AddsAuthentication(before, after):
+		note = "only the new scenario has authentication"
+	case identity.AddsAuthentication(after, before):
+		note = "only the old scenario has authentication"
+	default:
+		return ResultsWithin(before, after, maxRegression)
+	}
+
+	alike := *after
+	alike.Scenario.Content = before.Scenario.Content
+	return ResultsWithin(before, &alike, maxRegression).WithNotes(note)
 }
 
 // Series compares the results before and after a point of a history, with DefaultChange. They must be of equal tests.

@@ -200,3 +200,27 @@ func TestCheaperLoadGeneratorOfAnotherVersionDoesNotMakeAServerWorse(t *testing.
 		}
 	}
 }
+
+func TestOnlyAuthenticationMayDifferAcrossSettings(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	off := sample(random, 60, 1)
+	off.Scenario.Content = "query=100% authentication=false"
+	on := sample(random, 90, 1)
+	on.Scenario.Content = "query=100% authentication=true"
+	other := sample(random, 90, 1)
+	other.Scenario.Content = "beat=100% authentication=true"
+
+	for i, c := range []struct {
+		found    compare.Comparison
+		expected compare.Outcome
+	}{
+		{compare.AcrossSettings(off, on, compare.DefaultMax), compare.Worse},
+		{compare.AcrossSettings(on, off, compare.DefaultMax), compare.Better},
+		{compare.AcrossSettings(off, other, compare.DefaultMax), compare.Unresolved},
+		{compare.Results(on, off), compare.Unresolved},
+	} {
+		if c.found.Outcome() != c.expected {
+			t.Errorf("case %d: expected %s, found %s: %q", i, c.expected, c.found.Outcome(), c.found.Reasons())
+		}
+	}
+}

@@ -79,7 +79,7 @@ func comparison(results []*Result) *compare.Comparison {
 	if len(results) < 2 {
 		return nil
 	}
-	c := compare.Results(results[0].Run, results[1].Run)
+	c := compare.AcrossSettings(results[0].Run, results[1].Run, compare.DefaultMax)
 	return &c
 }
 

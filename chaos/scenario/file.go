@@ -81,9 +81,20 @@ func Parse(name string, content []byte) ([]Scenario, error) {
 		for _, extra := range s.Workload {
 			v.expect(slices.Contains(workload.Extras(), extra), path, "a workload out of %v, found %q", workload.Extras(), extra)
 		}
+		addDefaults(s.Steps)
 		v.steps(path+".steps", s.Steps)
 	}
 	return f.Scenarios, inputfile.Join(v.mistakes)
+}
+
+// addDefaults names all nodes for the faults of the database, which the nodes share.
+func addDefaults(steps []Step) {
+	for i, s := range steps {
+		if s.Nodes == "" && s.Fault.OfDatabase() {
+			steps[i].Nodes = "all"
+		}
+		addDefaults(s.During)
+	}
 }
 
 type validation struct {
@@ -120,7 +131,7 @@ func (v *validation) steps(list string, steps []Step) {
 		v.expect(s.Port == "" || slices.Contains(ports, s.Port), path, "a port out of %v, found %q", ports, s.Port)
 		v.expect(s.Fault.OfNetwork() || s.Port == "" && !s.OneWay, path, `"port" and "oneWay" only with a fault of the network`)
 		v.expect(s.Peers == "" || (s.Fault.OfNetwork() && s.hasOtherPeers()), path,
-			`"peers" only with a fault of the network, and both "nodes" and "peers" as indexes of different nodes`)
+			`"peers" only with a fault of the network, and both "nodes" and "peers" as indexes of different nodes, such as nodes: 0, peers: [1, 2]`)
 		needsBy := s.Fault == cluster.Delay || s.Fault == cluster.ClockJump || s.Fault == cluster.SlowDatabase
 		v.expect((s.By != "") == needsBy, path, `"by" with the faults delay, slow-database and clock-jump, and with no other`)
 		v.expect((s.Share > 0) == (s.Fault == cluster.Loss) && s.Share <= 1, path, `a "share" up to 1 with the fault loss, and with no other`)

@@ -2,6 +2,7 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -30,14 +31,14 @@ type Scenario struct {
 // Step injects a fault, waits, runs the steps of During, undoes the fault, and waits again.
 type Step struct {
 	Fault cluster.Kind `yaml:"fault"`
-	// Nodes is one of roles, or indexes with commas.
-	Nodes  string   `yaml:"nodes"`
+	// Nodes is one of roles, or indexes with commas. A file can leave it out for a fault of the database.
+	Nodes  string   `yaml:"nodes,omitempty" list:"commas"`
 	For    Duration `yaml:"for,omitempty"`
 	During []Step   `yaml:"during,omitempty"`
 	Then   Duration `yaml:"then,omitempty"`
 
 	// Peers are indexes with commas. They limit a fault of the network to the links to these nodes.
-	Peers  string       `yaml:"peers,omitempty"`
+	Peers  string       `yaml:"peers,omitempty" list:"commas"`
 	OneWay bool         `yaml:"oneWay,omitempty"`
 	Port   cluster.Port `yaml:"port,omitempty"`
 	By     Duration     `yaml:"by,omitempty"`
@@ -70,10 +71,15 @@ func (s Step) Faults(size, leader int) ([]cluster.Fault, error) {
 	if groups == nil {
 		groups = [][]int{indexes(s.Nodes)}
 	}
+
+	if err := cmp.Or(s.checkIndexes("nodes", s.Nodes, size), s.checkIndexes("peers", s.Peers, size)); err != nil {
+		return nil, err
+	}
+
 	var faults []cluster.Fault
 	for _, nodes := range groups {
 		peers := indexes(s.Peers)
-		if len(nodes) == 0 || slices.Max(slices.Concat(nodes, peers)) >= size || (s.Fault.OfNetwork() && size == 1) {
+		if len(nodes) == 0 || (s.Fault.OfNetwork() && size == 1) {
 			return nil, fmt.Errorf("the fault %s (nodes: %s) needs more nodes than %d", s.Fault, s.Nodes, size)
 		}
 		faults = append(faults, cluster.Fault{
@@ -87,6 +93,15 @@ func (s Step) Faults(size, leader int) ([]cluster.Fault, error) {
 		return nil, fmt.Errorf("the fault %s (nodes: %s) needs a majority that keeps its data", s.Fault, s.Nodes)
 	}
 	return faults, nil
+}
+
+// checkIndexes returns an error if the value of a key names a node that the cluster lacks.
+func (s Step) checkIndexes(key, value string, size int) error {
+	nodes := indexes(value)
+	if nodes == nil || slices.Max(nodes) < size {
+		return nil
+	}
+	return fmt.Errorf("the fault %s (%s: %s) needs more nodes than %d: nodes count from 0, so the last one is %d", s.Fault, key, value, size, size-1)
 }
 
 // indexes returns nil unless the text is a list of different indexes.

@@ -28,14 +28,33 @@ func Prefixes(size int) iter.Seq[int] {
 func Read(path string, limit int64) ([]byte, error) { return ReadChecked(path, limit, nil) }
 
 // ReadChecked is like [Read], and checks the [Prefixes] of a regular file before it reads on. It returns the error of the check as
-// it is; all others are of type [fs.PathError].
+// it is; all others are of type [fs.PathError]. A file with a check must pass [CheckText] too.
 func ReadChecked(path string, limit int64, check Check) ([]byte, error) {
 	file, err := Open(path, min(limit, math.MaxInt-bytes.MinRead))
 	if err != nil {
 		return nil, err
 	}
 	defer file.Close()
+
+	// The kind of a wrong file says more than its size or its syntax.
+	if check != nil || file.size > file.limit {
+		if err := CheckText(file.head()); err != nil {
+			return nil, &fs.PathError{Op: "read", Path: path, Err: err}
+		}
+	}
 	return file.readAll(check)
+}
+
+// head returns the start of a regular file, and leaves the position as it is.
+func (r *Reader) head() []byte {
+	file, canSeek := r.from.(io.ReaderAt)
+	if !canSeek || !r.regular {
+		return nil
+	}
+
+	head := make([]byte, headSize)
+	n, _ := file.ReadAt(head, 0) // the next read fails again
+	return head[:n]
 }
 
 // ReadFS is like [Read] for a file of a file system.
@@ -85,11 +104,17 @@ func (r *Reader) readAll(check Check) ([]byte, error) {
 }
 
 // ReadLine is like [bufio.Reader.ReadSlice] for a line of at most limit bytes: the line has its newline, and is valid until the
-// next read. The check, which can be nil, gets the first prefixes of a long line.
+// next read. The check, which can be nil, gets the first prefixes of a long line. A line with a check must pass [CheckText] too.
 func ReadLine(from *bufio.Reader, limit int64, check Check) ([]byte, error) {
 	var blocks [][]byte
 	for size, next := int64(0), int64(firstPrefix); ; {
 		block, err := from.ReadSlice('\n')
+		if check != nil && blocks == nil {
+			if err := CheckText(block); err != nil {
+				return nil, err
+			}
+		}
+
 		size += int64(len(block))
 		switch {
 		case size > limit:

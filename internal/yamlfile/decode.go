@@ -78,6 +78,18 @@ func (d *decoder) list(n *yaml.Node, path string, v reflect.Value) {
 	}
 }
 
+// commaList sets a string to the items of a list, with commas between them.
+func (d *decoder) commaList(n *yaml.Node, path string, v reflect.Value) {
+	var items []string
+	d.decode(n, path, reflect.ValueOf(&items).Elem())
+
+	joined := strings.Join(items, ",")
+	if joined == "" {
+		d.addError(n, path, "expected a list with values, found none: add one")
+	}
+	v.SetString(joined)
+}
+
 func (d *decoder) structure(n *yaml.Node, path string, v reflect.Value) {
 	names, pairs := d.keys(n, path)
 	if pairs == nil {
@@ -95,7 +107,12 @@ func (d *decoder) structure(n *yaml.Node, path string, v reflect.Value) {
 			d.addError(pairs[name].key, path, "expected one of the keys %s, found %q: correct or remove it", keys, shorten(name))
 			continue
 		}
-		d.decode(pairs[name].value, join(path, name), v.FieldByIndex(f.index))
+
+		decode := d.decode
+		if f.hasCommas && pairs[name].value.Kind == yaml.SequenceNode {
+			decode = d.commaList
+		}
+		decode(pairs[name].value, join(path, name), v.FieldByIndex(f.index))
 	}
 	for _, name := range namesOf(fields) {
 		if _, given := pairs[name]; !given && !fields[name].optional && !d.prefix {
@@ -147,8 +164,9 @@ func (d *decoder) keys(n *yaml.Node, path string) ([]string, map[string]pair) {
 
 // field is a struct field with a yaml tag.
 type field struct {
-	index    []int
-	optional bool
+	index     []int
+	optional  bool
+	hasCommas bool
 }
 
 // fieldsOf returns the fields with a tag, by key. Fields of the outer struct hide those of embedded ones.
@@ -159,12 +177,12 @@ func fieldsOf(t reflect.Type) map[string]field {
 		case f.Anonymous:
 			for name, inner := range fieldsOf(f.Type) {
 				if _, taken := fields[name]; !taken {
-					fields[name] = field{append(slices.Clone(f.Index), inner.index...), inner.optional}
+					fields[name] = field{append(slices.Clone(f.Index), inner.index...), inner.optional, inner.hasCommas}
 				}
 			}
 		case tagged:
 			name, optional := strings.CutSuffix(tag, ",omitempty")
-			fields[name] = field{f.Index, optional}
+			fields[name] = field{f.Index, optional, f.Tag.Get("list") == "commas"}
 		}
 	}
 	return fields

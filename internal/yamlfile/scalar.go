@@ -61,9 +61,13 @@ func isTagged(n *yaml.Node) bool { return n.Style&yaml.TaggedStyle != 0 }
 
 // text returns the value of a node as a string. The error says what to do.
 func text(n *yaml.Node) (string, error) {
-	isCollection := n.Kind == yaml.MappingNode || n.Kind == yaml.SequenceNode
+	isBlock := n.Style&yaml.FlowStyle == 0
 	switch {
-	case isCollection && n.Style&yaml.FlowStyle == 0:
+	case n.Kind == yaml.SequenceNode && isBlock:
+		return "", errors.New("write a single value after the key, or | if the lines below it are the text")
+	case n.Kind == yaml.SequenceNode:
+		return "", errors.New("put it in quotes if the brackets belong to the text, or else write a single value")
+	case n.Kind == yaml.MappingNode && isBlock:
 		return "", errors.New("write | after the key, so that the indented lines below it are the text")
 	case n.Kind == yaml.ScalarNode && n.Tag == binaryTag:
 		bytes, err := base64.StdEncoding.DecodeString(strings.Join(strings.Fields(n.Value), ""))

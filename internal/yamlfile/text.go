@@ -17,6 +17,10 @@ var ErrGBK = errors.New("expected UTF-8, found GBK")
 // Text decodes a file in UTF-8 or UTF-16, with or without byte-order mark. For other encodings it returns an error with the
 // line and, for GBK, its text. name is the file name in errors.
 func Text(name string, b []byte) (string, error) {
+	if err := inputfile.CheckText(b); err != nil {
+		return "", fmt.Errorf("%s:1: %w", name, err)
+	}
+
 	if decoder := inputfile.UTF16(b); decoder != nil {
 		decoded, err := decoder.Bytes(b)
 		if err != nil || bytes.ContainsRune(decoded, utf8.RuneError) {
@@ -33,6 +37,9 @@ func Text(name string, b []byte) (string, error) {
 		}
 		if text, ok := fromGBK(line); ok {
 			return "", fmt.Errorf("%s:%d: %w (%s): save the file as UTF-8", name, number, ErrGBK, shorten(text))
+		}
+		if bytes.IndexByte(b, 0) >= 0 {
+			return "", fmt.Errorf("%s:%d: expected UTF-8, found binary data: name a text file", name, number)
 		}
 		return "", fmt.Errorf("%s:%d: expected UTF-8, found other bytes: save the file as UTF-8, with binary values as base64 after !!binary", name, number)
 	}

@@ -41,7 +41,8 @@ func (p Positions) Of(path string) string {
 
 // Decode reads the content b of a file into a struct; name is the file name in errors. The yaml tags of the fields are the keys,
 // and keys without omitempty are required. Fields can be structs, slices, maps of strings, pointers to these, strings,
-// booleans and numbers. A string field accepts numbers and booleans and keeps their spelling.
+// booleans and numbers. A string field accepts numbers and booleans and keeps their spelling. With the tag list:"commas",
+// it also accepts a list, and joins the items with commas.
 //
 // The error has a line for each mistake, in the order of the file. The tree of a file needs many times its size, so a large file is
 // refused as soon as one of its prefixes has mistakes.

@@ -28,6 +28,12 @@ func Content(s *scenario.Scenario) string {
 		strings.Join(words, " "), s.Subscriptions, s.MetadataLength, cmp.Or(s.ConfigLength, scenario.DefaultConfigLength), s.Authentication)
 }
 
+// AddsAuthentication reports whether the second result has the scenario of the first, but with authentication.
+func AddsAuthentication(without, with *result.Run) bool {
+	common, lacksIt := strings.CutSuffix(without.Scenario.Content, "authentication=false")
+	return lacksIt && with.Scenario.Content == common+"authentication=true"
+}
+
 // Difference returns how the scenarios of two results differ, "" if they do not.
 func Difference(a, b *result.Run) string {
 	x := a.Scenario.Content

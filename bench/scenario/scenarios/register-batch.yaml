@@ -1,4 +1,4 @@
-description: Registrations of 100 instances with each request, to compare with register-grpc
+description: Registrations of 100 instances with each request
 rate: 50
 duration: 30s
 services: 100

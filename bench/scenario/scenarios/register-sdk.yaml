@@ -1,4 +1,4 @@
-description: Registrations with the official Go client, to compare with register-grpc
+description: Registrations with the official Go client
 rate: 1000
 duration: 30s
 services: 100

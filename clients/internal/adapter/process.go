@@ -1,12 +1,14 @@
 package adapter
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/launch/process/supervisor"
@@ -66,7 +68,7 @@ func Program(path string, args ...string) Starter {
 			streams := supervisor.Config{Stdin: stdin.read, Stdout: stdout.write, Output: stderr.write}
 			parent, job, err = supervise(streams, supervisor.Command{
 				Args: append([]string{path}, args...),
-				Env:  []string{HomeVariable + "=" + env.Home, PortVariable + "=" + strconv.Itoa(env.Port)},
+				Env:  append(noProxy(), HomeVariable+"="+env.Home, PortVariable+"="+strconv.Itoa(env.Port)),
 			})
 		}
 		if err != nil {
@@ -121,6 +123,17 @@ func closeAll(files ...*os.File) {
 	for _, file := range files {
 		file.Close()
 	}
+}
+
+// noProxy returns the variables that keep the host names of scenarios away from a proxy, which would look them up itself.
+func noProxy() []string {
+	hosts := cmp.Or(os.Getenv("no_proxy"), os.Getenv("NO_PROXY"))
+	if hosts == "*" {
+		return nil
+	}
+
+	hosts = strings.TrimPrefix(hosts+",localhost,.invalid", ",")
+	return []string{"no_proxy=" + hosts, "NO_PROXY=" + hosts}
 }
 
 // InProcess returns a starter for a function, which must return when its input or its context ends.

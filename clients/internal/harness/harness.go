@@ -5,16 +5,19 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/netip"
 	"os"
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )
 
@@ -72,6 +75,8 @@ type Env struct {
 	clients    int
 	closers    []func()
 	workers    sync.WaitGroup
+	// optional names the feature that Try is trying, if any.
+	optional atomic.Pointer[string]
 
 	mu      sync.Mutex
 	trace   trace.Trace
@@ -120,6 +125,10 @@ func Observe(ctx context.Context, lease Lease, scenario func(*Env)) (*trace.Trac
 	e.adapterEnv.Home = home
 	if lease.InMemory {
 		e.adapterEnv.Network = new(memnet.Network)
+		e.adapterEnv.Network.AddHost("localhost", netip.MustParseAddr("127.0.0.1"))
+	}
+	if line, err := behaviour.ForLine(behaviour.Line(lease.Line)); err == nil && line.Heartbeat.ComparesCluster {
+		e.mark(trace.ComparesClusters, "")
 	}
 	if !lease.Has(adapter.Notifications) {
 		e.mark(trace.PollsConfigurations, "")
@@ -349,12 +358,24 @@ func (e *Env) Require(what string, condition func(*trace.Trace) bool) {
 	}
 }
 
+// Try runs calls with a feature that adapters need not have. If the adapter crashes, the checks of the scenario are unsupported.
+func (e *Env) Try(feature string, calls func()) {
+	e.Process()
+
+	e.optional.Store(&feature)
+	calls()
+	e.optional.Store(nil)
+}
+
 // fail ends the scenario because of its adapter. Any goroutine may call it.
 func (e *Env) fail(err error) {
+	feature := e.optional.Load()
 	switch {
 	case strings.Contains(err.Error(), "(signal: killed)"), strings.Contains(err.Error(), "(exit status 137)"):
 		e.mark(slowSetUp, "") // the system kills processes when it is out of memory
 		e.end(SetUpFailed, err.Error())
+	case feature != nil && errors.Is(err, adapter.ErrEnded):
+		e.end(Unsupported, fmt.Sprintf("the adapter does not support %s: %v", *feature, err))
 	case errors.Is(err, adapter.ErrEnded), errors.Is(err, adapter.ErrProtocol), errors.Is(err, adapter.ErrSilent):
 		e.end(AdapterFailed, err.Error())
 	default:

@@ -70,6 +70,8 @@ type Defects struct {
 	IgnoresBeatInterval    bool
 	IgnoresUnknownInstance bool // sends light beats, and does not register after code 20404
 	StopsBeatsAfterError   bool
+	StopsBeatsAfterLookUp  bool // when the name of a server is unknown
+	BeatsInDefaultCluster  bool
 	DoesNotAcknowledgeUDP  bool
 	CannotReadGzip         bool
 	PollsEmptyServices     bool // once a second, if it ignores empty lists

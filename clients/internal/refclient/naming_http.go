@@ -95,6 +95,9 @@ func (h *httpNaming) beat(ctx context.Context, s api.Service, instance adapter.I
 		LightBeatEnabled         bool
 	}
 	cluster := cmp.Or(instance.Cluster, api.DefaultCluster)
+	if h.defects.BeatsInDefaultCluster {
+		cluster = api.DefaultCluster
+	}
 	address := api.Instance{Service: s, IP: instance.IP, Port: instance.Port}.With("clusterName", cluster)
 	interval := beatInterval
 	if h.defects.BeatsRarely {
@@ -112,6 +115,9 @@ func (h *httpNaming) beat(ctx context.Context, s api.Service, instance adapter.I
 		}
 		answer, err := h.sendHTTP(ctx, request, requestTimeout)
 		if err != nil && h.defects.StopsBeatsAfterError {
+			return
+		}
+		if err != nil && h.defects.StopsBeatsAfterLookUp && h.hasUnknownName() { // a failed beat has tried all servers
 			return
 		}
 		if err != nil || json.Unmarshal([]byte(answer.Body), &last) != nil {

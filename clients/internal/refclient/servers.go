@@ -61,6 +61,15 @@ func (l *serverList) withHost(host string) string {
 	return ""
 }
 
+// hasUnknownName reports whether the name of a listed server cannot be looked up.
+func (c *core) hasUnknownName() bool {
+	return slices.ContainsFunc(c.servers.all(), func(server string) bool {
+		host, _, _ := net.SplitHostPort(server) // the empty host of a malformed address is unknown too
+		_, err := c.network.LookupNetIP(c.ctx, "ip", host)
+		return err != nil
+	})
+}
+
 // followAddressServer reads the list of servers now, and again and again until ctx ends.
 func (c *core) followAddressServer(ctx context.Context) {
 	c.readAddressServer(ctx)

@@ -1,11 +1,15 @@
 package selftest
 
 import (
+	"context"
+	"io"
+	"net/netip"
 	"reflect"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/refclient"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
@@ -84,5 +88,37 @@ func TestEachDefectIsInAMutant(t *testing.T) {
 		if !slices.ContainsFunc(mutants, func(m mutant) bool { return slices.Contains(m.defectNames(), field.Name) }) {
 			t.Errorf("no mutant has the defect %s", field.Name)
 		}
+	}
+}
+
+func TestHeartbeatsForAnotherClusterFailOnlyWhereServersIgnoreThem(t *testing.T) {
+	for _, c := range []struct {
+		line     string
+		isWrong  bool
+		expected reports.Verdict
+	}{{"1.4", true, reports.Fail}, {"1.4", false, reports.Pass}, {"2.5", true, reports.Pass}} {
+		client := overHTTP.client(defects{BeatsInDefaultCluster: c.isWrong})
+		expectVerdict(t, client.Serve, c.line, "client.heartbeat.interval.http", c.expected)
+	}
+}
+
+func TestUnknownNameIsNotBlamedForOtherDefects(t *testing.T) {
+	const check = "client.connection.skips-unknown-name"
+	expectVerdict(t, overHTTP.client(defects{StopsBeatsAfterError: true}).Serve, "", check+".cut", reports.Inapplicable)
+
+	withoutNames := func(ctx context.Context, env adapter.Environment, in io.Reader, out io.Writer) error {
+		if env.Network != nil { // the first start only says hello
+			env.Network.AddHost("localhost", netip.IPv6Loopback())
+		}
+		return overHTTP.client(defects{}).Serve(ctx, env, in, out)
+	}
+	expectVerdict(t, withoutNames, "", check+".naming", reports.Inapplicable)
+}
+
+func expectVerdict(t *testing.T, serve serveFunc, line, id string, expected reports.Verdict) {
+	t.Helper()
+	results := slices.DeleteFunc(run(t, serve, line, id), func(r reports.Result) bool { return r.Check != id })
+	if len(results) != 1 || results[0].Verdict != expected {
+		t.Errorf("%s on line %q: expected %s, found %+v", id, line, expected, results)
 	}
 }

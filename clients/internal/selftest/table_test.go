@@ -38,6 +38,9 @@ var mutants = []mutant{
 
 	// Each operation meets each fault.
 	{"connection.skips-dead-server.config", overHTTP, defects{RotatesWithoutRetry: true}, "while one of two servers was down, the call publish failed"},
+	{"connection.skips-unknown-name.naming", overGRPC, defects{KnowsOneServer: true}, "no write had succeeded"},
+	{"connection.skips-unknown-name.config", overHTTP, defects{RotatesWithoutRetry: true}, "could not be looked up, the call publish failed"},
+	{"connection.skips-unknown-name.cut", overHTTP, defects{StopsBeatsAfterLookUp: true}, "still lost"},
 	{"connection.skips-failing-server.naming", overHTTP, defects{StaysOnFailingServer: true}, "answered 503, the call register failed"},
 	{"connection.skips-failing-server.config", overGRPC, defects{NeverChecksHealth: true}, "no write had succeeded"},
 	{"connection.reads-address-list.config", overHTTP, defects{ListsEmptyAddress: true, RotatesWithoutRetry: true}, "of the address server, the call"},
@@ -81,6 +84,7 @@ var mutants = []mutant{
 	{"heartbeat.only-registered.deregistered", overHTTP, defects{RedoesWithdrawn: true}, "of billing"},
 	{"heartbeat.follows-server.http", overHTTP, defects{IgnoresBeatInterval: true}, "a pause of 5 s"},
 	{"heartbeat.registers-again.http", overHTTP, defects{IgnoresUnknownInstance: true}, "still lost"},
+	{"redo.instances.outage", overHTTP, defects{BeatsInDefaultCluster: true}, "came back with"},
 	{"heartbeat.survives-errors.http", overHTTP, defects{StopsBeatsAfterError: true}, "still lost"},
 	{"heartbeat.udp-acknowledged.plain", overHTTP, defects{DoesNotAcknowledgeUDP: true}, "no answer with its id"},
 	{"heartbeat.udp-acknowledged.gzip", overHTTP, defects{CannotReadGzip: true}, "no answer with its id"},

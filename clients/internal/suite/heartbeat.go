@@ -129,7 +129,13 @@ func beatsFor(t *trace.Trace, h *trace.Holding) trace.Result {
 		// firstLimit is longer, because a client learns the interval from the first answer. Servers wait for 15 s.
 		firstLimit = 13 * time.Second
 	)
-	beats := beatsOf(t, h.Item, h.First.At)
+	sent := beatsOf(t, h.Item, h.First.At)
+	beats := withoutOtherClusters(t, h.Item, sent)
+	if len(beats) == 0 && len(sent) > 0 {
+		const format = "the heartbeats for %s name the cluster %q in place of %q, so this release line does not renew the instance"
+		return trace.Fail(trace.Wrong, format, h.Item, sent[0].Actions[0].Cluster, h.Instance.Cluster).With(h.First, sent[0])
+	}
+
 	deadline := trace.Deadline{From: h.First.At, Since: "its registration", Observed: calm(t), Limit: firstLimit}
 	if len(beats) == 0 {
 		return deadline.Missed(fmt.Sprintf("%s had no heartbeat", h.Item)).With(h.First)
@@ -147,6 +153,19 @@ func beatsFor(t *trace.Trace, h *trace.Holding) trace.Result {
 			With(first, beats[1])
 	}
 	return regular(t, beats, first.At, calm(t), fmt.Sprintf("heartbeats for %s", h.Item))
+}
+
+// withoutOtherClusters removes the heartbeats that the servers apply to another instance, because no registration has their cluster.
+func withoutOtherClusters(t *trace.Trace, item trace.Item, beats []*trace.Event) []*trace.Event {
+	if t.Mark(trace.ComparesClusters) == nil {
+		return beats
+	}
+
+	isRegistered := map[string]bool{}
+	for _, e := range t.Requests(0, trace.Add, item) {
+		isRegistered[e.Actions[0].Instance.Cluster] = true
+	}
+	return trace.Filter(beats, func(e *trace.Event) bool { return isRegistered[e.Actions[0].Cluster] })
 }
 
 // sendsNoBeats returns a check that the instance of a call gets no heartbeats after it.

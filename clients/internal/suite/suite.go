@@ -56,6 +56,7 @@ func Scenarios() []Scenario {
 		reconnectionScenarios(),
 		outageScenarios(),
 		faultScenarios(),
+		[]Scenario{hostNamesScenario()},
 		redoScenarios(),
 		heartbeatScenarios(),
 		discoveryScenarios(),

@@ -12,6 +12,9 @@ import (
 // PollsConfigurations marks the trace of a client whose listeners read their configurations at intervals.
 const PollsConfigurations = "the client polls its configurations"
 
+// ComparesClusters marks a trace whose servers renew an instance only for a heartbeat that names its cluster.
+const ComparesClusters = "heartbeats must name the cluster"
+
 // Holding is an item that a client has on a server, and that is lost with its connection or with the server.
 type Holding struct {
 	Item Item

@@ -250,6 +250,16 @@ requirements:
     sources:
       - nacos 2.5.1 common/remote/client/RpcClient.java:337
 
+  - id: client.connection.skips-unknown-name
+    description: A client that takes host names should use another server while one name cannot be looked up.
+    violation: Calls fail or instances are lost when the name of one server cannot be looked up
+    expected: every call succeeds, and an instance is renewed {window} after a cut; over gRPC, the calls count from the first write that succeeds
+    window: (0s, 60s]
+    variants: [naming, config, cut]
+    sources:
+      - nacos 1.4.8 client/naming/beat/BeatReactor.java:203
+      - nacos 2.5.1 common/remote/client/RpcClient.java:337
+
   - id: client.connection.skips-failing-server
     description: A client should use another server while one answers all requests with error 503.
     violation: Calls fail at a server that answers 503, although another server works

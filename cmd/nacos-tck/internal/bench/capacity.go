@@ -41,9 +41,9 @@ func newCapacity() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "capacity",
 		Short: "Find how many applications a server holds",
-		Long: `Grow a fleet of applications until the server breaks a promise to them: live instances stay healthy, dead instances go,
-changes arrive, calls succeed, and a cluster survives the loss of a node. The result is the range between the largest
-fleet that always held and the smallest that always broke. This overloads the server, so a running one needs --disposable.
+		Long: `Simulate more and more applications (the "fleet") until one of these "promises" breaks: live instances stay healthy, dead
+instances go, changes arrive, calls succeed, and a cluster survives the loss of a node. The result is the range from the largest
+number that always worked to the smallest that always failed. This overloads the server, so a running one needs --disposable.
 
 Exit codes: 0 for a confirmed capacity, 1 if no fleet held or a threshold failed, 2 if the load generator or the machine
 was the limit, or the limit was not confirmed. With --against, they are as in "nacos-tck bench gate".`,
@@ -65,7 +65,7 @@ was the limit, or the limit was not confirmed. With --against, they are as in "n
 
 	f.target.Register(c)
 	help.AddFlags(c, "Fleet", func(flags *pflag.FlagSet) {
-		flags.StringVar(&f.like, "like", "", "snapshot `file` with the shape of the fleet; default: a typical shape")
+		flags.StringVar(&f.like, "like", "", "snapshot `file` whose applications to imitate; default: typical applications")
 		flags.StringVar(&f.share1x, "old-clients", "", "`percentage` of clients of 1.x; default: as in --like, or 0%, and 100% without gRPC")
 		flags.IntVar(&f.subscriptions, "subscriptions", 0, "`services` that an application subscribes to; default: as in --like, or 3")
 		flags.IntVar(&f.listeners, "listeners", 0, "`configurations` that an application listens to; default: as in --like, or 3")
@@ -99,7 +99,7 @@ func (f *benchFlags) registerOverload(c *cobra.Command) {
 func (f *capacityFlags) readShape(c *cobra.Command) error {
 	o := &f.options
 	o.Shape = result.TypicalShape()
-	o.Notes = []string{"assumed: a typical fleet; --like takes the shape from a snapshot of your deployment"}
+	o.Notes = []string{"assumed: a typical fleet (the simulated applications); --like takes the shape from a snapshot of your deployment"}
 	if f.like != "" {
 		s, err := snapshot.Read(f.like)
 		if err == nil {

@@ -33,6 +33,7 @@ import (
 
 // benchFlags are the flags as given.
 type benchFlags struct {
+	second secondSettings
 	Load
 	target cli.TargetFlags
 	cost   Cost

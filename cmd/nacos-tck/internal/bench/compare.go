@@ -14,7 +14,7 @@ func newCompare() *cobra.Command {
 		Use:   "compare OLD NEW",
 		Short: "Say whether a server has become slower between two results",
 		Long: `Compare two results of load tests, given as the directories of --out. Both need the same scenario, load, machine
-and kind of target.
+and kind of target. The settings of the servers may differ, and so may authentication, as in everyday and everyday-authentication.
 
 Compared are the failures, median, tail and throughput of each operation, and the stalls, CPU time and memory of the server.
 It is worse if any of them clearly is. It is the same if a regression above --max is ruled out for the figures that the verdict

@@ -37,7 +37,7 @@ above --max: after 20 seconds to 5 minutes of load. The figures are those of "na
 "all" runs a fixed set with every operation, small and large data, and authentication, in about 12 minutes. It gives one table
 and one verdict, and allows 10%. --rate is then that of the cheapest requests, and --duration that of the whole set.
 
-Each server is a URL or a list of them, a distribution, an image with its tag, a shell command with {port}, or a line of
+Each server is a URL or a list of them, a distribution, an image with its tag, a shell command with {port}, or a release line of
 the reference server. The other flags apply to each server that can have them.
 
 Exit codes: 0 if the second server is not worse, 1 if it is or misses a threshold, 2 if that is neither shown nor ruled out.
@@ -55,7 +55,7 @@ An API that only the second server lacks makes it worse, unless it reports a lat
 				return exit.Usage("expected two servers: name them with --a and --b")
 			}
 			if scenarioName(args) == scenario.SetName {
-				return f.pairSet(c, f.target.Pair(a, b))
+				return f.second.advise(f.pairSet(c, f.target.Pair(a, b)))
 			}
 			if turns < minTurns {
 				return exit.Usage("--turns: expected at least %d, found %d", minTurns, turns)
@@ -65,12 +65,13 @@ An API that only the second server lacks makes it worse, unless it reports a lat
 				turns = 0
 			}
 			f.Duration = cmp.Or(f.Duration, 2*time.Minute)
-			return f.pair(c, scenarioName(args), f.target.Pair(a, b), turns)
+			return f.second.advise(f.pair(c, scenarioName(args), f.target.Pair(a, b), turns))
 		},
 	}
 	c.Flags().SortFlags = false
 	c.Flags().StringVar(&a, "a", "", "the first `server`")
 	c.Flags().StringVar(&b, "b", "", "the second `server`")
+	f.second.register(c.Flags())
 	c.Flags().IntVar(&f.Rate, "rate", 0, "`requests` per second; default: that of the scenario")
 	c.Flags().IntVar(&f.Workers, "workers", 0, "`number` of workers instead of a rate; they load one server after the other")
 	c.Flags().DurationVar(&f.Duration, "duration", 0, "`length` of the test; default: until the result is clear, or 2m with --turns")
@@ -96,6 +97,9 @@ func (f *benchFlags) completePair(servers [2]target.Spec) (a, b cli.TargetFlags,
 	a = cli.TargetFlags{Spec: servers[0]}
 	b = cli.TargetFlags{Spec: servers[1]}
 	if err := cmp.Or(a.Complete(), b.Complete()); err != nil {
+		return a, b, guarded, err
+	}
+	if err := f.second.apply(&a.Spec, &b.Spec); err != nil {
 		return a, b, guarded, err
 	}
 	if a.GRPC != "" && b.GRPC != "" {
@@ -150,8 +154,10 @@ func (f *benchFlags) useBoth(c *cobra.Command, a, b cli.TargetFlags, s *scenario
 	if err := cmp.Or(err, PrepareOut(forA.out), PrepareOut(forB.out)); err != nil {
 		return err
 	}
-	return forA.use(c, a, s, func(first fixtures.Source) error {
-		return forB.use(c, b, s, func(second fixtures.Source) error { return run(first, second) })
+
+	needsOfA, needsOfB := f.second.needs(s)
+	return forA.use(c, a, needsOfA, func(first fixtures.Source) error {
+		return forB.use(c, b, needsOfB, func(second fixtures.Source) error { return run(first, second) })
 	})
 }
 

@@ -36,7 +36,9 @@ func (f *benchFlags) pairSet(c *cobra.Command, servers [2]target.Spec) error {
 	if err != nil {
 		return err
 	}
-	needs.Authentication = logInToBoth(&a.Spec, &b.Spec)
+	if !f.second.login {
+		needs.Authentication = logInToBoth(&a.Spec, &b.Spec)
+	}
 
 	o := bench.SetOptions{Scenarios: scenario.Set(cmp.Or(f.Rate, scenario.SetRate)), Length: f.Duration, Notify: cli.Notifier(c)}
 	o.OnlyC1 = limitToC1(&a.Spec, &b.Spec)
@@ -61,7 +63,7 @@ func (f *benchFlags) pairSet(c *cobra.Command, servers [2]target.Spec) error {
 // minutes after each change of the load. No options are added for a single distribution, which they would put at a disadvantage.
 func limitToC1(a, b *target.Spec) (isLimited bool) {
 	choosesCompiler := func(option string) bool { return strings.Contains(option, "Tiered") }
-	if a.Kind() != target.Distribution || b.Kind() != target.Distribution || slices.ContainsFunc(a.JVMOptions, choosesCompiler) {
+	if a.Kind() != target.Distribution || b.Kind() != target.Distribution || slices.ContainsFunc(b.JVMOptions, choosesCompiler) {
 		return false
 	}
 

@@ -32,3 +32,18 @@ func TestBothServersOrNeitherAreLimitedToC1(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyTheSecondServerGetsItsSettings(t *testing.T) {
+	g := NewWithT(t)
+	a := target.Spec{Dist: "nacos.zip", Properties: []string{"both=1"}}
+	a.User = "nacos"
+	b := a
+
+	g.Expect(secondSettings{login: true, properties: []string{"own=1"}}.apply(&a, &b)).To(Succeed())
+	g.Expect(append(a.Properties, a.User)).To(Equal([]string{"both=1", ""}))
+	g.Expect(append(b.Properties, b.User)).To(Equal([]string{"both=1", "own=1", "nacos"}))
+
+	running := target.Spec{}.With("http://127.0.0.1:8848")
+	g.Expect(secondSettings{login: true}.apply(&a, &running)).To(MatchError(ContainSubstring("add --user")))
+	g.Expect(secondSettings{jvmOptions: []string{"-Xmx1g"}}.apply(&a, &running)).To(MatchError(ContainSubstring("expected a distribution")))
+}

@@ -42,10 +42,11 @@ func newRun() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "run [SCENARIO|FILE]...",
 		Short: "Run scenarios of faults",
-		Long: `Inject faults into a cluster while clients of every generation use it, and check what they have seen.
+		Long: `Inject faults into a cluster while clients of every generation use it, and check what they have seen against invariants:
+rules such as "no acknowledged write is lost".
 
 Without a server of your own, each scenario gets a cluster of built-in reference servers, and the run takes about
-five minutes. Other servers that nacos-tck starts run side by side as far as their cost allows.
+five minutes. Other servers that nacos-tck starts run side by side as far as CPU and memory allow.
 
 The nodes of --target get no faults but your own commands of --fault, and these only with --disposable. With --kube,
 --disposable also allows the built-in faults of pods. A run uses unique names, and removes its data.

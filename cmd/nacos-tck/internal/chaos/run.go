@@ -70,7 +70,7 @@ func (f *Flags) Register(c *cobra.Command) {
 		flags.Uint32Var(&f.seed, "seed", 0, "`number` that chooses lost packets and random faults; default: a random one")
 		if c.Name() == "run" {
 			flags.BoolVar(&s.All, "all", false, "also run the optional scenarios")
-			flags.IntVar(&f.parallel, "parallel", 0, "`number` of clusters that nacos-tck runs at a time; default: as many as their cost allows")
+			flags.IntVar(&f.parallel, "parallel", 0, "`number` of clusters that nacos-tck runs at a time; default: as many as CPU and memory allow")
 			flags.DurationVar(&s.Budget, "budget", 0, "skip scenarios that do not fit into a `time` such as 10m")
 		}
 	})
@@ -115,6 +115,8 @@ func (f *Flags) WithServers(c *cobra.Command, o chaos.Options, purpose target.Us
 	if f.known, err = f.ReadExpectations(plan.Checks()); err != nil {
 		return err
 	}
+	cli.WarnAbout(c, f.known)
+
 	if err := f.CheckFiles(); err != nil {
 		return err
 	}

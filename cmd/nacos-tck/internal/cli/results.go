@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
@@ -48,6 +49,13 @@ func (f *ResultFlags) ReadExpectations(checks []engine.Check) (*fixtures.Expecta
 		return nil, exit.With(reports.ExitStale, err)
 	}
 	return known, nil
+}
+
+// WarnAbout prints what is doubtful in an expectations file.
+func WarnAbout(c *cobra.Command, known *fixtures.Expectations) {
+	for _, line := range known.Warnings() {
+		Notifier(c)("Warning: " + line)
+	}
 }
 
 // CheckFiles returns an error if the results could not be written at the end of the run.

@@ -85,7 +85,7 @@ func (f *TargetFlags) RegisterAccess(c *cobra.Command) {
 		flags.StringVar(&f.Password, "password", "", "`password` to log in with"+or(passwordVariable))
 		flags.StringVar(&f.AccessKey, "access-key", "", "`id` of the access key of a hosted server"+or(accessKeyVariable))
 		flags.StringVar(&f.SecretKey, "secret-key", "", "`secret` of the access key"+or(secretKeyVariable))
-		flags.StringVar(&f.Line, "line", "", "Nacos `line` of the server ("+strings.Join(fixtures.Lines(), ", ")+"); default: detected")
+		flags.StringVar(&f.Line, "line", "", "Nacos version, or `line` of similar releases ("+strings.Join(fixtures.Lines(), ", ")+"); default: detected")
 		flags.DurationVar(&f.Wait, "wait", 0,
 			"longest `time` to wait for the server; default: 5m if nacos-tck starts it, 2m if it answers that it is starting, otherwise 0")
 	})

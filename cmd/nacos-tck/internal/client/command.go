@@ -78,7 +78,7 @@ Exit codes are those of conformance runs.`,
 		flags.StringSliceVar(&s.IDs, "select", nil,
 			"run only these areas, requirements or checks: `ids` or prefixes of them, separated by commas")
 		flags.StringSliceVar(&s.Levels, "level", nil, "run only requirements of these `levels`: must, should, may; separated by commas")
-		flags.StringSliceVar(&s.Tiers, "tier", nil, "run only requirements of these `tiers`: core, complete; separated by commas")
+		flags.StringSliceVar(&s.Tiers, "tier", nil, "run only requirements of these `tiers`: core (the essential behaviour), complete (the rest)")
 		flags.StringVar(&s.Labels, "label", "", "run only checks whose labels match an `expression` of Ginkgo, such as '!needs:config'")
 		flags.BoolVar(&s.All, "all", false, "also run scenarios of several minutes")
 		flags.DurationVar(&s.Budget, "budget", 0, "skip scenarios that a correct client cannot finish in a `time` such as 30s")
@@ -183,6 +183,8 @@ func runAndReport(c *cobra.Command, f *cli.ResultFlags, checks []engine.Check, r
 	if err != nil {
 		return err
 	}
+	cli.WarnAbout(c, known)
+
 	if err := f.CheckFiles(); err != nil {
 		return err
 	}

@@ -63,7 +63,7 @@ The application is stopped at the end, however the run ends. Exit codes are thos
 	}
 	c.Flags().SetInterspersed(false) // the flags after the program are its own
 	help.AddFlags(c, "Servers", func(flags *pflag.FlagSet) {
-		flags.StringVar(&f.snapshot, "snapshot", "", "start the servers with the data in a YAML `file`: a snapshot or a seed")
+		flags.StringVar(&f.snapshot, "snapshot", "", "start the servers with the data in a YAML `file`: a snapshot, or your own")
 		help.Alias(flags, "seed", "snapshot")
 		flags.StringVar(&f.line, "line", "", "release `line` of the servers ("+strings.Join(fixtures.Lines(), ", ")+
 			"); default: that of the snapshot, or "+clients.DefaultWatchLine)

@@ -65,7 +65,7 @@ A run uses unique names and removes what it creates. Only the history of its con
 	help.AddFlags(c, "Exploration", func(flags *pflag.FlagSet) {
 		o := &f.options
 		flags.StringVar(&f.against, "against", "",
-			"the `server` to compare with: a URL, a distribution, an image, a command with {port} or a line; default: the reference server")
+			"the `server` to compare with: a URL, a distribution, an image, a command with {port} or a release line; default: the reference server")
 		flags.DurationVar(&o.Budget, "budget", time.Minute, "`time` for the search; differences are repeated and shortened after it")
 		flags.Uint64Var(&o.Seed, "seed", 0, "`number` that selects the sequences; default: a random one")
 		flags.StringSliceVar(&o.Areas, "select", nil, "explore only these `areas`, separated by commas: naming, config, namespace, auth, lock")
@@ -84,6 +84,8 @@ func (f *exploreFlags) run(c *cobra.Command, files []string) error {
 	if err != nil {
 		return err
 	}
+	cli.WarnAbout(c, known)
+
 	tested, against, err := f.servers()
 	if err := cmp.Or(err, f.CheckFiles()); err != nil {
 		return err

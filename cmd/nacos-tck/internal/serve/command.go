@@ -41,7 +41,7 @@ also after kill -9. Items of --snapshot replace items of --data; other items sta
 		},
 	}
 	help.AddFlags(c, "Server", func(flags *pflag.FlagSet) {
-		flags.StringVar(&o.Line, "line", fixtures.DefaultLine, "`line` of Nacos to behave as ("+strings.Join(fixtures.Lines(), ", ")+")")
+		flags.StringVar(&o.Line, "line", fixtures.DefaultLine, "release `line` of Nacos to behave as ("+strings.Join(fixtures.Lines(), ", ")+")")
 		flags.StringVar(&o.Host, "host", "127.0.0.1", "`address` to listen on; 0.0.0.0 for all, as containers need")
 		flags.IntVar(&o.Port, "port", DefaultPort, "`port` for HTTP; 0 for free ports")
 		flags.IntVar(&o.Console, "console-port", DefaultConsole,

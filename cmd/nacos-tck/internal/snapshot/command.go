@@ -105,7 +105,7 @@ func newDiff() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "diff A B",
 		Short: "List what is missing, changed or new in B",
-		Long: `List what is missing, changed or new in B. Each of A and B is a snapshot, another seed, the URLs of servers, or
+		Long: `List what is missing, changed or new in B. Each of A and B is a snapshot, a data file of "serve", the URLs of servers, or
 kube://NAMESPACE. --target or --kube can name B.
 
 The exit code is 1 if something of A is missing or changed, or the nodes of B disagree, and 2 if not all data could be read.`,
@@ -130,7 +130,7 @@ func newRestore() *cobra.Command {
 	var apply bool
 	c := &cobra.Command{
 		Use:   "restore FILE",
-		Short: "Create the durable items of a snapshot that a server lacks",
+		Short: "Create the persistent items of a snapshot that a server lacks",
 		Long: `Create the namespaces, persistent instances, settings, configurations, accounts and switches of a snapshot that a server lacks.
 It prints its plan, and writes only with --apply. It deletes nothing and replaces no value, so it is safe to repeat.
 With --update it also puts back the fields that an item has lost, such as the tags of a configuration.

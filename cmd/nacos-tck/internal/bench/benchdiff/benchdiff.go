@@ -37,7 +37,7 @@ func Compare(w Printer, before, after string, most float64) error {
 		doubts = scaling.Doubts
 		err = writeScaling(w, scaling, x, y)
 	} else {
-		comparison := compare.ResultsWithin(x, y, most)
+		comparison := compare.AcrossSettings(x, y, most)
 		doubts = comparison.Doubts
 		err = w.comparison(comparison)
 	}
