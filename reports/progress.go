@@ -21,8 +21,12 @@ type Progress struct {
 	start   time.Time
 	running map[string]time.Time // when each running scenario should end
 	ended   int
-	quit    chan struct{}
-	joined  sync.WaitGroup
+	// end is when the run should end.
+	end                 time.Time
+	sentCases, allCases int
+
+	quit   chan struct{}
+	joined sync.WaitGroup
 }
 
 // NewProgress returns a Progress that writes to out.
@@ -41,6 +45,7 @@ func (p *Progress) RunStarted(plan Plan) {
 	defer p.mu.Unlock()
 	p.plan = plan
 	p.start = time.Now()
+	p.end = p.start.Add(plan.Lasts)
 	chosen := 0
 	for _, c := range plan.Checks {
 		if c.Applies && c.NotRun == "" {
@@ -84,6 +89,15 @@ func (p *Progress) TimelineEnded(end TimelineEnd) {
 	}
 }
 
+// Advanced sets the number of cases, and replaces the planned end of the run by an estimate.
+func (p *Progress) Advanced(sent, total int, left time.Duration) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.sentCases = sent
+	p.allCases = total
+	p.end = time.Now().Add(left)
+}
+
 // RunEnded ends the display and clears its line.
 func (p *Progress) RunEnded() {
 	close(p.quit)
@@ -114,15 +128,25 @@ func (p *Progress) show() {
 	}
 }
 
-// line returns the number of running scenarios, the remaining time and the scenario that ends next, in less than 80 columns.
+// line returns the number of running scenarios, the remaining time, and the cases or else the scenario that ends next, in less than
+// 80 columns.
 func (p *Progress) line(now time.Time) string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	elapsed := now.Sub(p.start)
 	text := fmt.Sprintf("%3.0fs  %d running, %d of %d done", elapsed.Seconds(), len(p.running), p.ended, len(p.plan.Timelines))
-	if left := p.plan.Lasts - elapsed; left > 0 {
-		text += fmt.Sprintf(", about %.0fs left", left.Seconds())
+	if p.allCases > 0 {
+		text += fmt.Sprintf(", %d of %d cases", p.sentCases, p.allCases)
 	}
+
+	left := p.end.Sub(now)
+	for _, due := range p.running { // the plan lacks second recordings
+		left = max(left, due.Sub(now))
+	}
+	if left > 0 {
+		text += ", about " + left.Round(time.Second).String() + " left"
+	}
+
 	next := ""
 	for id, due := range p.running {
 		first := next == "" || due.Before(p.running[next]) || due.Equal(p.running[next]) && id < next
@@ -130,7 +154,7 @@ func (p *Progress) line(now time.Time) string {
 			next = id
 		}
 	}
-	if next != "" {
+	if next != "" && p.allCases == 0 {
 		text += fmt.Sprintf(", next in %.0fs: %s", p.running[next].Sub(now).Seconds(), next)
 	}
 	return plaintext.Cut(text, 79)
