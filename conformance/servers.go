@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -29,7 +30,7 @@ func assignServers(all []Suite, o Options) {
 			case t.Server != nil && checkFurther(o.Source, *t.Server) != nil:
 				t.Server = nil
 			case t.Server == nil && formsGroups:
-				t.Server = serverFor(*t)
+				t.Server = serverFor(*t, o.Source.Target().Version)
 			}
 		}
 	}
@@ -48,8 +49,10 @@ func assignServers(all []Suite, o Options) {
 }
 
 // serverFor returns the further server of a scenario that names none. The first server keeps the scenarios that measure time or wait.
-func serverFor(t engine.Scenario[*fixtures.Target]) *engine.Server {
+func serverFor(t engine.Scenario[*fixtures.Target], version string) *engine.Server {
 	switch {
+	case t.RestartsAfter > 0 && release.WithDefect("slow-start-hides-data").Contain(version):
+		return &engine.Server{Name: "sweep"} // so the restarts come after the load
 	case t.RestartsAfter > 0:
 		return &engine.Server{Name: "restarts"}
 	case t.Last:

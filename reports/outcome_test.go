@@ -128,6 +128,20 @@ not run: 1, does not fit into the budget of 40 s
 	})
 }
 
+func TestProgressCountsCases(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var b bytes.Buffer
+		p := reports.NewProgress(&b, false)
+		p.RunStarted(reports.Plan{Lasts: time.Second, Timelines: []reports.PlannedTimeline{{ID: "a.sweep"}}})
+		p.TimelineStarted("a.sweep", time.Second)
+		p.Advanced(70, 900, 5*time.Minute)
+		time.Sleep(11 * time.Second)
+		p.RunEnded()
+
+		NewWithT(t).Expect(b.String()).To(HaveSuffix(" 10s  1 running, 0 of 1 done, 70 of 900 cases, about 4m50s left\n"))
+	})
+}
+
 func TestProgressOnATerminal(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)

@@ -58,7 +58,7 @@ func phases[E any](scenarios []Scenario[E], o Options) [][]Scenario[E] {
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
 		further = append(further, byName[name])
 	}
-	slices.SortStableFunc(further, func(a, b []Scenario[E]) int { return cmp.Compare(phaseLength(b, 1), phaseLength(a, 1)) })
+	slices.SortStableFunc(further, func(a, b []Scenario[E]) int { return cmp.Compare(workOf(b), workOf(a)) })
 
 	// A first target without scenarios saves the start of a further one.
 	plain := slices.IndexFunc(further, func(group []Scenario[E]) bool { return !group[0].Server.HasSettings() })
@@ -75,6 +75,17 @@ func phases[E any](scenarios []Scenario[E], o Options) [][]Scenario[E] {
 		all = append(all, phasesOfTarget(group, o)...)
 	}
 	return all
+}
+
+// workOf ranks the scenarios of a target. Those that need CPU time count twice, because they share the cores.
+func workOf[E any](scenarios []Scenario[E]) (work time.Duration) {
+	for _, t := range scenarios {
+		work += t.Duration
+		if t.Needs == NeedsCPU {
+			work += t.Duration
+		}
+	}
+	return work
 }
 
 // phasesOfTarget schedules the scenarios of one target by their stages. Within a phase, the longest starts first.

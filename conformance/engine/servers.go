@@ -48,10 +48,13 @@ func (r *run[E]) recordOnAllServers(ctx context.Context) {
 	all := byServer(r.Plan.phases)
 	further.Go(func() {
 		for _, phases := range all[1:] {
-			// One start at a time leaves CPU time to the scenarios that measure time.
+			// While the first target measures time, the others start one after the other.
 			started := make(chan struct{})
 			further.Go(func() { r.recordOnFurther(ctx, phases, started) })
-			<-started
+			select {
+			case <-started:
+			case <-r.loadAllowed:
+			}
 		}
 	})
 

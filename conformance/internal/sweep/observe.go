@@ -195,9 +195,9 @@ func (a *attempt) readBefore(ctx context.Context, c *testCase) {
 	sent := len(a.sent)
 	for _, s := range c.reads {
 		if s.route != nil {
-			shown, _, marks := a.readOne(ctx, c, s, nil)
-			a.observed.Before = append(a.observed.Before, shown)
-			a.marks = append(a.marks, marks)
+			read := a.readOneBefore(ctx, c, s)
+			a.observed.Before = append(a.observed.Before, read.shown)
+			a.marks = append(a.marks, read.marks)
 		}
 	}
 	a.sent = a.sent[:sent] // nobody needs these reads to repeat the case

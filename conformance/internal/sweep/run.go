@@ -44,6 +44,9 @@ type run struct {
 	clientsMu sync.Mutex
 	clients   map[clientKey]*wire.HTTPClient
 
+	// earlierReads has the results that readOneBefore shares.
+	earlierReads sync.Map
+
 	failedMu       sync.Mutex
 	failedRequests []failedRequest
 }

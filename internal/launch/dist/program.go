@@ -29,6 +29,8 @@ type Settings struct {
 	// JVMOptions and Properties override those that are chosen.
 	JVMOptions []string
 	Properties map[string]string
+	// Files has the contents of further files, by their paths in the home directory.
+	Files map[string]string
 	// ContextPath is "/" for none.
 	ContextPath    string
 	Authentication bool
@@ -85,6 +87,11 @@ func (l launcher) command(p process.Place, code []string) (supervisor.Command, e
 	if err := l.release.writeHome(p, l.settings); err != nil {
 		return supervisor.Command{}, fmt.Errorf("write the configuration of node %d: %w", p.Node, err)
 	}
+	for path, content := range l.settings.Files {
+		if err := writeBelow(p.Home, path, content); err != nil {
+			return supervisor.Command{}, err
+		}
+	}
 	if l.settings.Starting != nil {
 		l.settings.Starting(p.Node, p.Home)
 	}
@@ -132,6 +139,18 @@ func (d *Distribution) args(j java, p process.Place, s Settings, code ...string)
 		args = append(args, "--logging.config="+conf+logSettings)
 	}
 	return args
+}
+
+func writeBelow(dir, path, content string) error {
+	if !filepath.IsLocal(path) {
+		return fmt.Errorf("expected a path in the home directory of the server, found %q", path)
+	}
+
+	path = filepath.Join(dir, path)
+	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
+		return err
+	}
+	return os.WriteFile(path, []byte(content), 0o600)
 }
 
 const logSettings = "nacos-logback.xml"
