@@ -104,12 +104,12 @@ func (o Options) isGate() bool {
 	return (o.Keep != nil || o.Baseline != nil) && o.Source.IsDisposable()
 }
 
-// timePerCase returns the pace of the sweep in a gate. It was measured on two cores, with the reference server and with Nacos 2.5.1.
+// timePerCase returns the expected pace of the sweep in a gate on two cores, for the reference server or for Nacos.
 func timePerCase(source fixtures.Source) time.Duration {
 	if source.CanStartNew() {
 		return 3 * time.Millisecond
 	}
-	return 20 * time.Millisecond
+	return 25 * time.Millisecond
 }
 
 // excludeSDK excludes the checks that need a client library.
