@@ -1,5 +1,5 @@
-// Package baseline keeps the whole answers of a run, and finds what a later run answers differently. It sends nothing, and knows no
-// release of Nacos. docs/reference/baseline.md has the rules.
+// Package baseline keeps the whole answers of a run, and finds what a later run answers differently. It sends nothing.
+// docs/reference/baseline.md has the rules.
 package baseline
 
 import (
@@ -98,7 +98,7 @@ func (a Answer) facts(onlyCounts bool) (facts compare.Facts, orders map[string][
 
 	facts = compare.Flatten(compare.Decode(string(a.Body)), compare.Rules{
 		Entry: entry, CountsObjects: true,
-		Value: func(_, _ string, value any) (string, bool) { return string(encode(value)), true },
+		Value: func(_, name string, value any) (string, bool) { return string(encode(equivalent(name, value))), true },
 	})
 	for name, value := range a.Header {
 		facts[headerPrefix+name] = strconv.Quote(value)

@@ -55,6 +55,9 @@ func TestWhichAnswersHaveChanged(t *testing.T) {
 		"a time in seconds":           {fmt.Sprintf(`{"at":%d}`, now), fmt.Sprintf(`{"at":%d}`, now/1000), "The property at has another value"},
 		"an id loses quotes":          {`{"id":"7"}`, `{"id":7}`, "The property id has another value"},
 		"an id is zero":               {`{"id":7}`, `{"id":0}`, "The property id has another value"},
+		"a restored switch":           {`{"overriddenServerStatus":null}`, `{"overriddenServerStatus":""}`, ""},
+		"a switch that is set":        {`{"overriddenServerStatus":""}`, `{"overriddenServerStatus":"UP"}`, "The property overriddenServerStatus has another value"},
+		"another class loader":        {`(of loader org.springframework.boot.loader.LaunchedURLClassLoader @1a2b3c4d)`, `(of loader 'app')`, ""},
 		"null becomes empty":          {`{"a":null}`, `{"a":""}`, "The property a has another value"},
 		"a property is gone":          {`{"a":{"b":1}}`, `{"a":{}}`, "The property b is gone"},
 		"an object is gone":           {`{"a":{}}`, `{}`, "The property a is gone"},
@@ -96,13 +99,32 @@ func TestTheDatabaseChoosesOnlyTheOrderOfUnsortedLists(t *testing.T) {
 	}{
 		{"list-namespaces.v3", `["b","a"]`, false},
 		{"list-namespaces.v3", `["b"]`, true},
-		{"search-configs.v3", `["b","a"]`, true},
+		{"search-configs.v3", `["b","a"]`, false},
+		{"list-history.v3", `["b","a"]`, true},
 	} {
 		old, now := attemptWith(200, `["a","b"]`), attemptWith(200, test.now)
 		old.Answer.Route = test.route
 		now.Answer.Route = test.route
 		NewWithT(t).Expect(New().Agree(old, now)).To(Equal(!test.isChanged), "%+v", test)
 	}
+}
+
+func TestWhichEntriesCount(t *testing.T) {
+	const body = `[{"namespace":"public","configCount":3},{"namespace":"payroll"},{"username":"admin"},{"username":"admin","role":"pay"},"a"]`
+	for entries, expected := range map[Entries]string{
+		OwnEntries:     `[]`,
+		BuiltInEntries: `[{"namespace":"public","configCount":"{a number}"},{"username":"{user}"}]`,
+		AllEntries:     body,
+	} {
+		reader := Reader{Route: "read.v1", Names: names, User: "admin", ShowsOthers: entries != AllEntries, Entries: entries}
+		answer, _ := reader.Read(api.Answer{Status: 200, Body: body}, nil)
+		NewWithT(t).Expect(string(answer.Body)).To(MatchJSON(expected))
+	}
+}
+
+func TestACachedTokenKeepsItsLifetime(t *testing.T) {
+	answer, _ := Reader{Names: names, HasOtherSettings: true}.Read(api.Answer{Status: 200, Body: `{"tokenTtl":7181}`}, nil)
+	NewWithT(t).Expect(string(answer.Body)).To(MatchJSON(`{"tokenTtl":7200}`))
 }
 
 func TestASearchKeepsOnlyTheNamespacesOfItsAttempt(t *testing.T) {

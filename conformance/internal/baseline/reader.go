@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -27,9 +28,22 @@ type Reader struct {
 	// IsAboutServer is true for a route that describes the whole server. ShowsOthers is true if lists also have data of other users.
 	IsAboutServer, ShowsOthers bool
 	IsPage, IsWrite            bool
+	// Entries says which entries of lists count.
+	Entries Entries
+	// HasOtherSettings is true for a further server. It gets too few requests to show which lists have an order, so its lists are sorted.
+	HasOtherSettings bool
 	// Before has the times and ids that the same read has shown before a write, or is nil.
 	Before Marks
 }
+
+// Entries is a choice among the entries of a list.
+type Entries int
+
+const (
+	OwnEntries     Entries = iota // the entries with the names of the attempt
+	BuiltInEntries                // the default namespace, the administrator of the run, and the role of administrators
+	AllEntries                    // only for a server without other users
+)
 
 // comparedHeaders are the headers that clients read. Others depend on proxies, or have secrets.
 var comparedHeaders = []string{"Content-Type", "Config-Type", "Content-Md5", "Isbeta", "Vipserver-Tag", "Encrypted-Data-Key"}
@@ -89,7 +103,7 @@ func (r Reader) decodeFiles(files map[string]string) map[string]any {
 	for name, content := range files {
 		name = r.Names.Replace(name)
 		content = r.Names.Replace(content)
-		isOwn := mentionsAttempt(name)
+		isOwn := mentionsAttempt(name) || (r.Entries == AllEntries && !strings.HasPrefix(name, ".meta"))
 
 		switch {
 		case isOwn:
@@ -147,11 +161,21 @@ func (m *masker) value(path, name string, value any) any {
 		if m.reader.ShowsOthers && slices.Contains(totals, name) {
 			return withoutValue(value)
 		}
+		if m.reader.HasOtherSettings && name == "tokenTtl" {
+			return roundedLifetime(value)
+		}
 		return canonical(value)
 	case string:
 		return m.text(name, value)
 	}
 	return value
+}
+
+// roundedLifetime rounds up to half an hour, because a server that caches tokens answers with the seconds that are left.
+func roundedLifetime(seconds json.Number) float64 {
+	const unit = 1800
+	value, _ := seconds.Float64() // a number that is too large becomes infinite
+	return min(math.Ceil(value/unit)*unit, math.MaxInt64)
 }
 
 // totals count the data of others, if a list shows that.
@@ -187,7 +211,7 @@ func (m *masker) object(path string, object map[string]any) map[string]any {
 		switch {
 		case m.reader.IsAboutServer && key != name && strings.Contains(key, connection): // a connection of any client
 		case m.isNamespaceOfOthers(path, value):
-		case slices.Contains(usages, name) && !isScopeOfAttempt(object):
+		case slices.Contains(usages, name) && !isScopeOfAttempt(object) && m.reader.Entries != AllEntries:
 			masked[key] = withoutValue(value)
 		case isVarying(m.reader, name), name == "port" && masked["ip"] == anyHost: // the system chooses the port of a client
 			masked[key] = withoutValue(value)
@@ -223,10 +247,11 @@ func (m *masker) list(path string, list []any) []any {
 		masked = append(masked, m.value(compare.EntryPath(path, compare.Identify(entry)), "", entry))
 	}
 
-	switch {
-	case m.reader.IsAboutServer: // nothing orders these lists
+	// Nothing orders the lists about the whole server.
+	if m.reader.IsAboutServer || m.reader.HasOtherSettings {
 		slices.SortFunc(masked, func(a, b any) int { return strings.Compare(string(encode(a)), string(encode(b))) })
-	case hasOthers && !m.reader.ShowsOthers:
+	}
+	if hasOthers && !m.reader.ShowsOthers && !m.reader.IsAboutServer {
 		masked = append(masked, ofOthers)
 	}
 	return masked
@@ -236,10 +261,25 @@ func (m *masker) list(path string, list []any) []any {
 var itemProperties = []string{"dataId", "username", "role", "namespace", "serviceName", "groupName"}
 
 func (m *masker) isOfOthers(entry any) bool {
+	if m.reader.Entries == AllEntries || (m.reader.Entries == BuiltInEntries && m.isBuiltIn(entry)) {
+		return false
+	}
+
 	object, isObject := entry.(map[string]any)
 	isItem := slices.ContainsFunc(itemProperties, func(name string) bool { return object[name] != nil })
 	isName := !isObject && m.reader.ShowsOthers
 	return (isItem || isName) && !mentionsAttempt(string(encode(entry)))
+}
+
+func (m *masker) isBuiltIn(entry any) bool {
+	const adminRole = "ROLE_ADMIN"
+	object, isObject := entry.(map[string]any)
+	if !isObject {
+		return entry == adminRole
+	}
+
+	isAdministrator := object["username"] == m.reader.User && (object["role"] == nil || object["role"] == adminRole)
+	return isAdministrator || object["namespace"] == "" || object["namespace"] == api.DefaultNamespace
 }
 
 func (m *masker) text(name, text string) any {
@@ -250,7 +290,7 @@ func (m *masker) text(name, text string) any {
 	switch {
 	case isSecret:
 		return redact.Mask
-	case text != "" && text == m.reader.User && strings.HasSuffix(name, "User"):
+	case text != "" && text == m.reader.User && (strings.HasSuffix(name, "User") || (name == "username" && m.reader.Entries == BuiltInEntries)):
 		return "{user}"
 	case strings.HasPrefix(text, `{"`) && json.Valid([]byte(text)):
 		return compare.Abbreviate(string(encode(m.value("."+name+"[]", name, decodeJSON(text)))), longest)

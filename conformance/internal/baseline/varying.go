@@ -46,7 +46,26 @@ var ignored = []struct{ operations, properties *regexp.Regexp }{
 
 // withoutOrderBy matches the operations whose statements have no ORDER BY in Nacos. The database chooses their order by its
 // statistics, so the order can be the same for minutes and still differ between two runs. Measured with Derby and PostgreSQL.
-var withoutOrderBy = whole(`list-(namespaces|users|roles|permissions)|search-(users|roles)`)
+// Nacos 3.2.1 orders some searches for configurations, but not with all filters and databases.
+// Source: nacos 2.5.1 plugin/datasource/mapper/ConfigInfoMapper.java, and its classes for Derby and MySQL
+var withoutOrderBy = whole(`list-(namespaces|users|roles|permissions|configs)|search-(users|roles|configs|contents)|export-config`)
+
+// classLoader matches the class loader in the text of an exception, which depends on how Java was started.
+var classLoader = regexp.MustCompile(`loader org\.springframework\.boot\.loader\.[\w.]+ \{object\}`)
+
+// equivalent returns one value for all forms that the same build gives a property. It is applied in the comparison, so that it also
+// holds for stored answers.
+func equivalent(name string, value any) any {
+	text, isText := value.(string)
+	switch {
+	case !isText:
+		return value
+	// A run sets this switch back to null, and Nacos then stores an empty text. Source: nacos 2.5.1 naming/misc/SwitchManager.java
+	case name == "overriddenServerStatus" && text == "":
+		return nil
+	}
+	return classLoader.ReplaceAllLiteralString(text, "loader 'app'")
+}
 
 func whole(pattern string) *regexp.Regexp { return regexp.MustCompile(`^(` + pattern + `)$`) }
 

@@ -101,6 +101,8 @@ type Operation struct {
 	// ShowsOthers is true if lists also have the data of other users, and Ordered if their order counts.
 	ShowsOthers bool `yaml:"showsOthers"`
 	Ordered     bool `yaml:"ordered"`
+	// BuiltInEntries, unless nil, has the variables with which a list shows the entries that Nacos creates itself.
+	BuiltInEntries *string `yaml:"builtInEntries"`
 	// ChangesServer is true if the operation concerns all users of a server. Its cases come last, one after the other.
 	ChangesServer bool `yaml:"changesServer"`
 

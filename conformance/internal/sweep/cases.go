@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 )
 
@@ -71,6 +72,14 @@ type testCase struct {
 	isHarmful, isAlone bool
 	// noUndo is NoUndo of the situation.
 	noUndo bool
+
+	// ownCheck is the check of a case for a further server, and empty for other cases.
+	ownCheck string
+	// setup describes the settings and the first data of that server. A baseline with another setup has other answers.
+	setup string
+	// isSequence is true for a case of sendSequence.
+	isSequence bool
+	entries    baseline.Entries
 }
 
 const ordinaryCase = "in its ordinary form"
@@ -86,6 +95,8 @@ func (c *testCase) requests() []step {
 // steps returns a checksum of the requests of the case.
 func (c *testCase) steps() string {
 	sum := crc32.NewIEEE()
+	fmt.Fprint(sum, c.setup)
+
 	for _, s := range c.requests() {
 		variables := c.subject.And(s.with)
 		if s.route == c.route {

@@ -56,6 +56,9 @@ func (c *testCase) requirement() string {
 }
 
 func (c *testCase) check() string {
+	if c.ownCheck != "" {
+		return c.ownCheck
+	}
 	if c.class == byCaller || c.isStrict || c.isHarmful {
 		return c.requirement() + "." + c.route.Name + "-" + c.route.Variant
 	}

@@ -91,7 +91,7 @@ func checkStep(t *testing.T, text string) {
 	}
 
 	for key := range parseVariables(with) {
-		if op.Area.Parameters[key] == nil && key != "connection" {
+		if op.Area.Parameters[key] == nil && key != "connection" && key != "caller" {
 			t.Errorf("%q: the area has no parameter %s", text, key)
 		}
 	}

@@ -42,7 +42,7 @@ func (a *attempt) wholeReader(r *description.Route, with description.Variables) 
 
 	return baseline.Reader{
 		Route: r.ID(), Names: a.names(), User: a.target.User, IsWrite: r.IsWrite(), IsAboutServer: r.Shows != nil,
-		ShowsOthers: r.ShowsOthers || isOutsideOwnNamespace(r, a.variables.And(with)),
+		ShowsOthers: r.ShowsOthers || isOutsideOwnNamespace(r, a.variables.And(with)), HasOtherSettings: a.hasOtherSettings,
 	}
 }
 

@@ -47,6 +47,7 @@ func (a *attempt) observe(c *testCase, answer response) {
 
 	reader := a.wholeReader(c.route, c.with.And(c.broken))
 	reader.IsPage = c.isPage
+	reader.Entries = c.entries
 	// All callers share one namespace, so a list there shows whatever the other cases have stored at that moment.
 	reader.ShowsOthers = reader.ShowsOthers || c.lacksName() || c.class == byCaller
 	a.whole.Answer, _ = a.readWhole(reader, answer)

@@ -38,6 +38,8 @@ type run struct {
 	target *fixtures.Target
 	// space is the random part of the namespace that the cases share, and secret the password of their users.
 	space, secret string
+	// hasOtherSettings is true on a server of furtherServers.
+	hasOtherSettings bool
 	// turns limits the requests on the server, places the cases under way, and alone the cases that must not run side by side.
 	turns, places, alone chan struct{}
 
@@ -152,6 +154,8 @@ const twinsState = "twins"
 func (r *run) shared(c *testCase) (sharedState, []step) {
 	area := c.route.Area
 	switch {
+	case c.isSequence:
+		return sharedState{area: area}, nil
 	case c.class == byCaller:
 		area = description.Load().Operations["login"].Area
 		return sharedState{area: area, name: callersState, hasOwnSpace: true}, r.parse(area.States[callersState])
@@ -297,6 +301,8 @@ func (a *attempt) attemptOnce(ctx context.Context, c *testCase, record func(*tes
 		own.exchanges = a.exchanges
 		own.request = a.request
 		own.isSlow = a.isSlow
+	case c.isSequence:
+		own.sendSequence(ctx, c)
 	case c.class == byCaller:
 		own.write(ctx, sent)
 	case c.route.IsWrite():

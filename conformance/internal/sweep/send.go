@@ -109,10 +109,13 @@ func (a *attempt) connect(ctx context.Context, r description.Request, name strin
 	}
 
 	endTurn := a.takeTurn()
+	began := time.Now()
 	conn, err := session.Open(ctx, o, a.setupFor(r), client.RequestTimeout)
 	endTurn()
 	if err != nil {
-		a.isSlow = true // scenarios test the set-up
+		// Scenarios test the set-up, but only with the usual settings. A quick refusal can be the effect of a limit.
+		isRefusal := a.hasOtherSettings && time.Since(began) < slowAnswer
+		a.isSlow = a.isSlow || !isRefusal
 		return nil, err
 	}
 

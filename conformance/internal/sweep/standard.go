@@ -214,7 +214,8 @@ func (s *standard) add(c *testCase, known recording) bool {
 func (s *standard) withExtraCases(cases []*testCase, rules exemptionRules) map[string][]*testCase {
 	for _, r := range description.Load().Routes {
 		if s.serves(r) {
-			extra := s.extraCases(s.cases(r))
+			isKnown := len(s.recorded[r.ID()+" "+ordinaryCase]) > 0
+			extra := slices.Concat(s.extraCases(s.cases(r)), builtInCases(r, isKnown))
 			cases = append(cases, slices.DeleteFunc(extra, func(c *testCase) bool { return !rules.apply(c, nil) })...)
 		}
 	}

@@ -154,6 +154,7 @@ func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 	}
 
 	suite.Scenarios = append(suite.Scenarios, s.restartScenario())
+	suite.Scenarios = append(suite.Scenarios, s.settingScenarios()...)
 	suite.Scenarios = append(suite.Scenarios, s.logScenarios()...)
 	// Destructive scenarios run in the order of their suites. Names spoil a server for good, so they come last.
 	for _, a := range slices.Backward(areas) {
@@ -168,6 +169,7 @@ func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 	for _, item := range s.storedItems() {
 		suite.Checks = append(suite.Checks, s.restartCheck(item))
 	}
+	suite.Checks = append(suite.Checks, s.settingChecks()...)
 	suite.Checks = append(suite.Checks, s.manyConfigsCheck())
 	suite.Checks = append(suite.Checks, s.logChecks()...)
 	return suite
@@ -257,15 +259,21 @@ func (r *run) record(ctx context.Context, cases []*testCase, rec *engine.Recorde
 	col.sendAll(ctx, slices.DeleteFunc(slices.Clone(cases), (*testCase).spoilsLists))
 	col.sendAll(ctx, slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool { return !c.spoilsLists() }))
 	rec.Fact(errorsEvent, col.errors(cases))
-
-	if r.Baseline != nil {
-		r.Answers.InheritOrders(r.Baseline)
-		comparisons := col.comparisons(cases)
-		for _, check := range slices.Sorted(maps.Keys(comparisons)) {
-			rec.Fact(comparedEvent(check), comparisons[check])
-		}
-	}
+	col.writeComparisons(cases, rec)
 	return nil
+}
+
+// writeComparisons records the comparison of each check, if the run has a baseline.
+func (col *collector) writeComparisons(cases []*testCase, rec *engine.Recorder) {
+	if col.run.Baseline == nil {
+		return
+	}
+
+	col.run.Answers.InheritOrders(col.run.Baseline)
+	comparisons := col.comparisons(cases)
+	for _, check := range slices.Sorted(maps.Keys(comparisons)) {
+		rec.Fact(comparedEvent(check), comparisons[check])
+	}
 }
 
 func (s *Sweep) isJudged(c *testCase) bool { return len(s.recorded[c.id()]) > 0 }
@@ -338,5 +346,8 @@ func (r *run) lacksAdministrator(ctx context.Context) bool {
 
 // OptionsOf returns the options for the checks of a recorded run. They exclude nothing.
 func OptionsOf(log *reports.Log) Options {
-	return Options{Subject: Subject{Release: log.Header.Line}, HasConsole: true, HasLog: true, MayLeaveData: true, Answers: baseline.New()}
+	return Options{
+		Subject: Subject{Release: log.Header.Line}, HasLogin: hadLogin(log.Plan),
+		HasConsole: true, HasLog: true, MayLeaveData: true, Answers: baseline.New(),
+	}
 }

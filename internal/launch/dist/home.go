@@ -30,6 +30,12 @@ var ofInstallation = regexp.MustCompile(`^(db\.(num|url|user|password|pool\.conf
 	`nacos\.(ai\.\w+\.registry\.enabled|core\.config\.plugin\.webhook)|` +
 	`server\.(port|address|ssl|servlet\.context|tomcat\.accesslog\.dir)|management\.(server|.*\.export)|logging\.file)`)
 
+// copiedFiles are the files in the folder conf that a node needs. The console shows the announcements and the guide.
+var copiedFiles = []string{
+	"application.properties", logSettings, "schema.sql", "derby-schema.sql",
+	"announcement.conf", "announcement_en-US.conf", "announcement_zh-CN.conf", "console-guide.conf",
+}
+
 // writeHome writes the folder conf of a node, and removes the log of its last start.
 func (d *Distribution) writeHome(p process.Place, s Settings) error {
 	conf := filepath.Join(p.Home, "conf")
@@ -37,7 +43,7 @@ func (d *Distribution) writeHome(p process.Place, s Settings) error {
 		return err
 	}
 	files := map[string][]byte{}
-	for _, name := range []string{"application.properties", logSettings, "schema.sql", "derby-schema.sql"} {
+	for _, name := range copiedFiles {
 		content, err := inputfile.Read(filepath.Join(d.dir, "conf", name), LargestFile)
 		if err == nil {
 			files[name] = content

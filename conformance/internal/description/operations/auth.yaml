@@ -146,6 +146,7 @@ operations:
     routes: {v1: GET /v1/auth/users, v1-short: GET /v1/auth, v3: GET /v3/auth/user/list}
     parameters: [search, userFilter, pageNo, pageSize]
     pairs: [search, userFilter]
+    builtInEntries: userFilter={admin}
     given: twins
     showsOthers: true
     cases:
@@ -162,6 +163,7 @@ operations:
     routes: {v1: GET /v1/auth/roles, v3: GET /v3/auth/role/list}
     parameters: [search, userFilter, roleFilter, pageNo, pageSize]
     pairs: [search, userFilter, roleFilter]
+    builtInEntries: userFilter={admin} roleFilter=
     given: twins
     showsOthers: true
     cases:
@@ -171,6 +173,7 @@ operations:
     access: admin
     routes: {v1: GET /v1/auth/roles/search, v3: GET /v3/auth/role/search}
     parameters: [roleFilter]
+    builtInEntries: roleFilter=ROLE_ADMIN
     given: twins
     showsOthers: true
   - name: list-permissions

@@ -68,6 +68,7 @@ operations:
     routes: {v1: GET /v1/console/namespaces, v2: GET /v2/console/namespace/list, v3: GET /v3/admin/core/namespace/list, console: GET /v3/console/core/namespace/list}
     given: twins
     showsOthers: true
+    builtInEntries: ""
 
 races:
   - {given: namespace, steps: [rename-namespace, delete-namespace, create-namespace]}

@@ -1,7 +1,7 @@
 # The routes that the sweep does not send. The first row whose pattern is found in a route gives the reason.
 - routes: /ai/|Mcp|Agent|/copilot/|/cmdb/|/plugin
   reason: AI, CMDB and plugins are out of scope
-- routes: ^GET /(legacy)?$|/index.html|/next$|/server/(announcement|guide)$|/auth(/users)?/password$
+- routes: ^GET /(legacy)?$|/index.html|/next$|/auth(/users)?/password$
   reason: they serve the pages of the console
 - routes: /actuator|/prometheus
   reason: Nacos serves them only with a setting

@@ -20,6 +20,7 @@ parameters:
   lockKey: {as: {all: lockInstance.key}, ordinary: "tck-l_{id}"}
   lockType: {as: {all: lockInstance.lockType}, kind: word, ordinary: NACOS_LOCK}
   expiredTime: {as: {all: lockInstance.expiredTime}, kind: number, ordinary: "30000", valid: ["-1", <absent>]}
+  language: {kind: word, valid: [en-US, zh-CN], unusual: [fr-FR], malformed: [a/b, a..b]}
   connectionToReload: {as: {all: connectionId}, ordinary: "tck-{id}"}
 
 states:
@@ -31,6 +32,15 @@ operations:
     access: anybody
     routes: {v1: GET /v1/console/server/state, v3: GET /v3/admin/core/state, console: GET /v3/console/server/state}
     shows: [version]
+  - name: get-announcement
+    access: anybody
+    routes: {v1: GET /v1/console/server/announcement, console: GET /v3/console/server/announcement}
+    parameters: [language]
+    shows: []
+  - name: get-guide
+    access: anybody
+    routes: {v1: GET /v1/console/server/guide, console: GET /v3/console/server/guide}
+    shows: []
   - name: get-liveness
     access: anybody
     routes: {v1: GET /v1/console/health/liveness, v2: GET /v2/console/health/liveness, v3: GET /v3/admin/core/state/liveness, console: GET /v3/console/health/liveness}

@@ -1,0 +1,151 @@
+package sweep
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/test/protected"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+func TestSettingsStayInsideTheRunAndNameWhatExists(t *testing.T) {
+	g := NewWithT(t)
+	table := description.LoadSettings()
+	reachesOut := regexp.MustCompile(`(?i)[/\\:$]|(port|dir|path|url|ur[il]s?|address|host)=|ldap|webhook|istio|k8s|registry|export|external`)
+	steps := slices.Concat(table.FirstWrites, table.Lists.Data, table.Lists.Reads)
+
+	for _, setting := range table.Settings {
+		g.Expect(len(setting.Cases) > 0 || setting.RoutesOf != "").To(BeTrue(), "%s needs a case", setting.Name)
+		for name, value := range setting.Properties {
+			g.Expect(reachesOut.FindString(name+"="+value)).To(BeEmpty(), name)
+		}
+		for path := range setting.Files {
+			g.Expect(path).To(MatchRegexp(`^data(/\w+)+$`))
+		}
+
+		for _, c := range setting.Cases {
+			steps = slices.Concat(steps, c.Given, c.Then)
+			if table.Routes[c.Send] == nil {
+				steps = append(steps, c.Send)
+			}
+		}
+	}
+
+	for _, text := range steps {
+		checkStep(t, text)
+	}
+}
+
+// keepFurther is keep for the further servers, which are reference servers with a login. It sends the checks whose ids have a prefix.
+func keepFurther(t *testing.T, line, prefix string, old *baseline.File, change func(route, body string) string) (*baseline.File, reports.BaselineComparison) {
+	s := fullSweep(line)
+	s.Answers = baseline.New()
+	s.Baseline = old
+	s.intercept = func(next transport) transport {
+		return func(r description.Request) response {
+			answer := next(r)
+			answer.Body = change(r.Route.ID(), answer.Body)
+			return answer
+		}
+	}
+
+	s.planned = map[string]bool{}
+	isNeeded := map[string]bool{} // by scenario
+	for _, check := range s.settingChecks() {
+		if strings.HasPrefix(check.ID, prefix) {
+			s.planned[check.ID] = true
+			isNeeded[check.Scenarios[0]] = true
+		}
+	}
+
+	var sum reports.BaselineComparison
+	add := func(e reports.Event) {
+		if strings.HasSuffix(e.Name, comparedEvent("")) {
+			c := decodeEvent[reports.BaselineComparison](e).(reports.BaselineComparison)
+			sum.Compared += c.Compared
+			sum.Undecided += c.Undecided
+			sum.Differences = append(sum.Differences, c.Differences...)
+		}
+	}
+
+	for _, server := range s.furtherServers() {
+		if isNeeded[server.scenarioID()] {
+			synctest.Test(t, func(t *testing.T) {
+				s.newRun(protected.Start(t, line)).recordSettings(t.Context(), server, engine.NewRecorder("", time.Now(), add))
+			})
+		}
+	}
+	return s.Answers, sum
+}
+
+func unchanged(_, body string) string { return body }
+
+func TestFurtherServersEqualTheirBaseline(t *testing.T) {
+	testenv.Repetitive(t)
+	for _, line := range testenv.Some(t, release.Lines(), 1) {
+		g := NewWithT(t)
+		old, _ := keepFurther(t, line, "", nil, unchanged)
+		_, found := keepFurther(t, line, "", old, unchanged)
+
+		g.Expect(slices.Collect(maps.Keys(old.Cases))).To(ContainElement(ContainSubstring("as a whole list of a server")), line)
+		g.Expect(found).To(Equal(reports.BaselineComparison{Compared: len(old.Cases)}), line)
+	}
+}
+
+func TestFurtherServersShowChanges(t *testing.T) {
+	for _, test := range []struct{ check, route, old, now, cause string }{
+		{listsCheck, "list-namespaces.v2", `"data":[`, `"data":[{"namespace":"stray"},`, "list-namespaces lists other entries"},
+		{listsCheck, "list-users.v1", `"totalCount":`, `"totalCount":1`, "The property totalCount has another value"},
+		{settingCheck("content-size"), "get-config-details.v1", `"desc":"`, `"desc":"x`, "The property desc has another value"},
+		{settingCheck("routes-of-namespace"), "get-namespace.v2", `"quota":`, `"quota":1`, "The property quota has another value"},
+	} {
+		old, _ := keepFurther(t, "2.5", test.check, nil, unchanged)
+		_, found := keepFurther(t, "2.5", test.check, old, func(route, body string) string {
+			if route != test.route {
+				return body
+			}
+			return strings.Replace(body, test.old, test.now, 1)
+		})
+		NewWithT(t).Expect(found.Differences).To(HaveEach(HaveField("Cause", test.cause)))
+	}
+}
+
+func TestListsWithoutTheirDataAreUndecided(t *testing.T) {
+	old, _ := keepFurther(t, "2.5", listsCheck, nil, unchanged)
+	_, found := keepFurther(t, "2.5", listsCheck, old, func(route, body string) string {
+		if route == "create-namespace.v1" {
+			return "false"
+		}
+		return body
+	})
+
+	half := len(old.Cases) / 2
+	NewWithT(t).Expect(found).To(Equal(reports.BaselineComparison{Compared: half, Undecided: half}))
+}
+
+func TestASecondDefaultNamespaceIsAChange(t *testing.T) {
+	const check = "namespace.sweep.list-namespaces.v2"
+	listing := func(entry string) func(description.Request, transport) response {
+		return func(r description.Request, next transport) response {
+			answer := next(r)
+			answer.Body = strings.Replace(answer.Body, `"data":[`, `"data":[`+entry, 1)
+			return answer
+		}
+	}
+
+	old, _ := keep(t, nil, listing(`{"namespace":"payroll"},`), check)
+	_, differences := keep(t, old, listing(`{"namespace":"public"},`), check)
+	NewWithT(t).Expect(differences).To(ConsistOf(HaveField("Detail", ContainSubstring("data[public]"))))
+}
