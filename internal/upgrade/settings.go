@@ -79,11 +79,13 @@ const ImagesWithCustomProperties Releases = "..1.4.4 2.0.0..2.1.0"
 // CustomProperties is the file that the old examples for Compose mount.
 const CustomProperties = "init.d/custom.properties"
 
-// The table has the facts from the code of these releases, and of the releases between them.
-const (
-	FirstWithKnownSettings = "1.4.1"
-	LastWithKnownSettings  = "3.2.2"
-)
+// KnownSettings names the releases from whose code the table has its facts. Other releases count as the nearest of them.
+const KnownSettings = "1.4.1–2.5.1 and 3.0.0–3.2.2"
+
+// KnowsSettings reports whether a version is among KnownSettings.
+func KnowsSettings(version string) bool {
+	return release.Between(version, "1.4.1", "2.5.2") || release.Between(version, "3.0.0", "3.2.3")
+}
 
 var settings = sync.OnceValue(func() (all []Setting) {
 	if err := yamlfile.ReadEmbedded(settingsFile, "settings.yaml", &all); err != nil {

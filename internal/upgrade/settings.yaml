@@ -279,7 +279,8 @@
 - {name: nacos.config.namespace.compatible.mode, local: true, in: 3.0.0.., takes: Boolean, default: true, invalid: ignored}
 
 # Metrics
-- {name: management.endpoints.web.exposure.include, default: health, topic: metrics, except: [{in: 2.0.0..2.0.4, default: "*"}]}
+- {name: management.endpoints.web.exposure.include, local: true, default: health, topic: metrics,
+  except: [{in: 2.0.0..2.0.4, default: "*"}]}
 - {name: nacos.prometheus.metrics.enabled, local: true, in: 2.2.0.., takes: true or other, default: false}
 - {name: management.metrics.export.elastic.enabled, in: ..2.5, takes: true or other, default: false,
   instead: management.elastic.metrics.export.enabled}

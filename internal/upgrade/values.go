@@ -42,7 +42,7 @@ var kinds = map[string]kind{
 
 	"context path":   {expected: "a path that begins with a slash", read: contextPath},
 	"mysql or other": {expected: "only mysql as an external database", read: onlyMySQL},
-	"database":       {expected: "the name of a database, without quotes and spaces", read: database},
+	"database":       {expected: "the name of a database, such as mysql in small letters, without quotes and spaces", read: database},
 
 	"Base64":                {expected: "at least 32 bytes in Base64", read: tokenKey(lenientBase64, false)},
 	"Base64 or text":        {expected: "at least 32 bytes in Base64, or else as plain text", read: tokenKey(lenientBase64, true)},
@@ -140,7 +140,10 @@ func onlyMySQL(text string) (string, bool) {
 
 // database refuses what no plugin has as its name, such as the two quotes in the properties of old images.
 func database(text string) (string, bool) {
-	return cmp.Or(strings.ToLower(text), "derby"), !strings.ContainsAny(text, "\"' \t")
+	name := cmp.Or(strings.ToLower(text), "derby")
+	isMisspelled := name == "mysql" && text != name
+
+	return name, !isMisspelled && !strings.ContainsAny(text, "\"' \t")
 }
 
 // tokenKey returns the key that signs tokens. Some releases take a secret that they cannot decode as plain text.

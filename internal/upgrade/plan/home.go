@@ -9,7 +9,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/spring"
@@ -34,6 +33,14 @@ type Home struct {
 	// moreProperties is whether Spring has sources that were not read. They are in unread.
 	moreProperties bool
 	unread         []string
+
+	// files has the file of each property that is not from mainProperties.
+	files map[string]string
+	// custom has the properties that only some images read.
+	custom      spring.Properties
+	environment []variable
+	// otherFiles may have settings, and were not read.
+	otherFiles []string
 }
 
 const leaderRead = "go to Leader read"
@@ -46,31 +53,23 @@ const (
 
 // ReadHome reads the directory of a node. It needs only conf/application.properties.
 func ReadHome(dir string) (*Home, error) {
-	home := &Home{Properties: map[string]string{}}
-	if err := spring.Properties(home.Properties).Load(filepath.Join(dir, "conf", "application.properties")); err != nil {
+	home := &Home{Properties: map[string]string{}, files: map[string]string{}}
+	if err := spring.Properties(home.Properties).Load(filepath.Join(dir, mainProperties)); err != nil {
 		return nil, fmt.Errorf("expected the directory of a Nacos server: %w", err)
 	}
 	find := func(pattern string) []string {
 		names, _ := fs.Glob(os.DirFS(dir), pattern) // the patterns are valid
 		return names
 	}
-	others := slices.Concat(find("conf/application-*.properties"), find("conf/application*.y*ml"))
-	profiles, _ := home.lookup("spring.profiles.active")
-	for profile := range strings.SplitSeq(profiles, ",") {
-		if i := slices.Index(others, "conf/application-"+strings.TrimSpace(profile)+".properties"); i >= 0 {
-			if err := spring.Properties(home.Properties).Load(filepath.Join(dir, others[i])); err != nil {
-				return nil, err
-			}
-			others = slices.Delete(others, i, i+1)
-		}
+	if err := home.readOtherFiles(dir); err != nil {
+		return nil, err
 	}
 	for _, name := range []string{"spring.config.import", "spring.config.activate.on-profile"} {
 		if _, found := home.lookup(name); found {
 			home.moreProperties = true
-			others = append(others, "the effect of "+name)
+			home.unread = append(home.unread, "the effect of "+name)
 		}
 	}
-	home.unread = others
 	if len(find("data/*")) == 0 {
 		home.unread = append(home.unread, "the files of Derby and Raft: --home has nothing readable in data")
 	}

@@ -9,7 +9,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
 )
 
@@ -66,6 +68,8 @@ type Step struct {
 	After  []string `json:"after"`
 	// SQL has the known statements that a MySQL database needs for the step.
 	SQL []string `json:"sql,omitempty"`
+	// Settings has a verdict on each setting in the files of the node, and the defaults that change.
+	Settings []Setting `json:"settings,omitempty"`
 }
 
 // Finding is a problem, which will break this deployment, or a note, which is to be checked by hand.
@@ -94,20 +98,18 @@ func Check(d Deployment, from, to Version) []finding.Finding {
 // NewPlan examines an upgrade or a downgrade.
 func NewPlan(d Deployment, from, to Release) Plan {
 	p := Plan{Findings: []Finding{}}
+	d.Home = d.Home.readBy(from)
 	u := transition{Deployment: d, from: from, to: to, first: true, variables: map[string]bool{}}
 	for _, stop := range known().Stops {
 		if stop.applies(u) != no {
 			p.addFinding(stop, u, 0)
 			u.to = stop.Via
 			p.addStep(u)
-			u.Schema = u.schemaAfter()
-			u.from = stop.Via
-			u.to = to
-			u.first = false
+			u = u.next(to)
 		}
 	}
 	p.addStep(u)
-	p.NotExamined = u.notExamined()
+	p.NotExamined = u.notExamined(from)
 	p.Setup = u.setup()
 	if from.line() < to.line() {
 		p.Move = moveAdvice
@@ -130,6 +132,10 @@ type transition struct {
 	first bool
 	// variables collects the names in placeholders that rules needed and that the files do not define.
 	variables map[string]bool
+	// corrected has the properties for which an earlier step has demanded another value.
+	corrected map[string]bool
+	// settings are the verdicts of this step.
+	settings []Setting
 }
 
 func (p *Plan) addFinding(r rule, u transition, step int) {
@@ -149,6 +155,8 @@ func (p *Plan) addStep(u transition) {
 	k := known()
 	s := Step{From: u.from, To: u.to, Rehearsals: []string{}, Before: u.todo(k.Before), During: u.todo(k.During), After: u.todo(k.After)}
 	s.SQL = u.statements()
+	s.Settings = u.judgeSettings()
+	u.settings = s.Settings
 	for _, tried := range triedPaths() {
 		if tried.From.line() != u.from.line() || tried.To.line() != u.to.line() {
 			continue
@@ -171,7 +179,7 @@ func (u transition) todo(actions []rule) (texts []string) {
 	return texts
 }
 
-func (u transition) notExamined() (list []string) {
+func (u transition) notExamined(first Release) (list []string) {
 	add := func(missing bool, format string, args ...any) {
 		if missing {
 			list = append(list, fmt.Sprintf(format, args...))
@@ -192,6 +200,9 @@ func (u transition) notExamined() (list []string) {
 	}
 	add(u.Home == nil, "properties, plugins, data files and logs: name the directory of a node with --home")
 	if u.Home != nil {
+		add(len(u.Home.otherFiles) > 0, "other files of settings: %s", plaintext.List(u.Home.otherFiles, ", ", 50))
+		add(!upgrade.KnowsSettings(first.inTable()) || !upgrade.KnowsSettings(u.to.inTable()),
+			"how releases outside %s read settings", upgrade.KnownSettings)
 		list = append(list, u.Home.unread...)
 		add(u.single() != yes, "the files of the other nodes: repeat the check with each as --home")
 	}

@@ -289,7 +289,7 @@ func TestDoubleWriteOf21NeedsItsProperty(t *testing.T) {
 
 func TestPluginsDatabasesAndLoginSystems(t *testing.T) {
 	const plugin, database, system = "A plugin that was built", "This database needs a plugin", "Logins depend on"
-	shipped := withHome(t, ready+"spring.sql.init.platform=MySQL\nnacos.core.auth.system.type=nacos", "plugins/default-auth-plugin-3.2.2.jar", "")
+	shipped := withHome(t, ready+"spring.sql.init.platform=mysql\nnacos.core.auth.system.type=nacos", "plugins/default-auth-plugin-3.2.2.jar", "")
 	expectPlan(t, shipped, "3.1.1", "3.2.0", "", "!"+plugin, "!"+database, "!"+system, "!LDAP")
 	foreign := withHome(t, ready+"spring.sql.init.platform=kingbase", "plugins/db/kingbase-2.4.3.jar", "")
 	expectPlan(t, foreign, "2.4.3", "3.1.1", "", plugin, "plugins/db/kingbase-2.4.3.jar", database, `is "kingbase"`)

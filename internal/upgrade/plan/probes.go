@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"encoding/base64"
 	"fmt"
 	"regexp"
 	"slices"
@@ -41,16 +40,7 @@ var probes = map[string]probe{
 		return truthOf(u.Home != nil && u.Home.demandsRaftIdentity), "data/" + upgrade.RaftIdentityState + " exists"
 	},
 
-	"missing property": missingProperty, "weak secret": weakSecret, "renamed property": renamedProperty, "old platform": oldPlatform,
-	"published value": publishedValue, "overridden property": overriddenProperty,
-	"empty property": func(u transition, names []string) (truth, string) {
-		v := u.property(names...)
-		return v.judge(v.isSet && v.text == "", "is empty")
-	},
-	"property is set": func(u transition, names []string) (truth, string) {
-		v := u.property(names...)
-		return v.judge(v.isSet, "is set")
-	},
+	"missing property": missingProperty, "missing secret": missingSecret, "published value": publishedValue, settingsProbe: concernedSettings,
 	"property is on": func(u transition, names []string) (truth, string) {
 		v := u.property(names...)
 		return v.judge(v.isOn(false) == yes, "is true")
@@ -186,24 +176,6 @@ func missingProperty(u transition, names []string) (truth, string) {
 	return worst, strings.Join(all, "; ")
 }
 
-// weakSecret only looks at the length, because Nacos accepts keys that are not proper Base64.
-func weakSecret(u transition, names []string) (truth, string) {
-	v := u.property(names...)
-	if v.text == "" {
-		return v.judge(true, "is not set")
-	}
-	return v.judge(base64.RawStdEncoding.DecodedLen(len(strings.TrimRight(v.text, "="))) < 32, "has fewer than 32 bytes")
-}
-
-// renamedProperty takes the old name, the new name and their default.
-func renamedProperty(u transition, names []string) (truth, string) {
-	old := u.property(names[0])
-	if !old.isSet || u.property(names[1]).isSet {
-		return no, ""
-	}
-	return old.judge(old.text != names[2], fmt.Sprintf("is %.80q, and %s is not set", old.text, names[1]))
-}
-
 // published are the beginnings of the secrets that Nacos has shipped, or has shown in its manuals.
 var published = []string{"SecretKey0123456789", "U2VjcmV0S2V5MDEyMzQ1Njc4", "VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg"}
 
@@ -220,37 +192,6 @@ func publishedValue(u transition, names []string) (truth, string) {
 		}
 	}
 	return truthOf(len(found) > 0), "a published value is in " + strings.Join(found, " and ")
-}
-
-// overriddenProperty takes old names. If the new name is missing, it depends on the operator whether the shipped file adds it.
-func overriddenProperty(u transition, names []string) (truth, string) {
-	if u.Home == nil {
-		return maybe, "the properties were " + noHome
-	}
-
-	worst, all := no, []string{}
-	for _, rename := range upgrade.Renames(u.from.String(), u.to.String()) {
-		old := u.property(rename.Old)
-		current := u.property(rename.New)
-		switch {
-		case !slices.Contains(names, rename.Old) || old.text == "":
-		case !current.isSet:
-			worst = max(worst, maybe)
-			all = append(all, rename.Old+" is set, and "+rename.New+" is not")
-		case !strings.EqualFold(current.text, old.text):
-			worst = yes
-			all = append(all, rename.New+" has another value than "+rename.Old)
-		}
-	}
-	return worst, strings.Join(all, "; ")
-}
-
-func oldPlatform(u transition, _ []string) (truth, string) {
-	if v := u.property(platforms[:2]...); v.text != "" || v.isSet && v.doubt != "" {
-		return no, ""
-	}
-	old := u.property(platforms[2])
-	return old.judge(isExternal(old.text) || old.doubt != "", "is the only property that names the database")
 }
 
 // definition returns that of "table" or "table.column", or "".

@@ -10,7 +10,11 @@ import (
 // value is a property with its placeholders replaced. Variables that the files do not define have their defaults.
 type value struct {
 	name, text string
-	isSet      bool
+	// raw is the text with the spaces at its end, which some readers do not ignore.
+	raw   string
+	isSet bool
+	// isCorrected is true if an earlier step has made the operator choose another value.
+	isCorrected bool
 	// doubt says why the server may see another text.
 	doubt string
 	// lacksHome is true if no properties were read at all.
@@ -27,10 +31,12 @@ func (u transition) property(names ...string) value {
 		v.doubt = "may be set in properties that were not examined"
 	}
 	for _, name := range names {
+		v.isCorrected = v.isCorrected || u.corrected[name]
 		if text, found := u.Home.lookup(name); found {
 			resolved, undefined := spring.Properties(u.Home.Properties).Resolve(text)
 			v.name = name
 			v.text = strings.TrimSpace(resolved)
+			v.raw = resolved
 			v.isSet = true
 			for _, variable := range undefined {
 				u.variables[variable] = true
@@ -39,6 +45,13 @@ func (u transition) property(names ...string) value {
 			break
 		}
 	}
+
+	for _, each := range u.Home.environment {
+		if each.text != v.text && slices.ContainsFunc(names, each.overrides) {
+			v.doubt = "may be overridden by " + each.file
+		}
+	}
+
 	return v
 }
 
@@ -59,6 +72,7 @@ func (v value) isOn(byDefault bool) truth {
 
 // judge is the result of a probe. It does not show the text, which can be a secret.
 func (v value) judge(wrong bool, complaint string) (truth, string) {
+	wrong = wrong && !v.isCorrected
 	if v.lacksHome || (wrong && v.doubt != "") {
 		return maybe, v.name + " " + v.doubt
 	}

@@ -78,6 +78,8 @@ func (u transition) hasDefect(id string) bool {
 	return affected.Contain(u.from.String()) || affected.Contain(u.to.String())
 }
 
+const holdsForOldVersion = "; the same rule holds for the old version, which may get its settings elsewhere"
+
 // examine makes a note of whatever is not certain.
 func (r rule) examine(u transition) (f finding.Finding, found bool) {
 	applies := r.applies(u)
@@ -94,7 +96,7 @@ func (r rule) examine(u transition) (f finding.Finding, found bool) {
 			return f, false
 		}
 		broken = maybe
-		evidence += "; the same rule holds for the old version, which may get its settings elsewhere"
+		evidence += holdsForOldVersion
 	}
 	for _, name := range r.If {
 		if conditions[name](u) == maybe {

@@ -461,23 +461,123 @@ rules:
     next: Upgrade to 3.2.2 or later.
     source: alibaba/nacos#14911
 
-  # Properties
-  - &basedir
+  # The advice for the verdicts on settings. ../settings.yaml has the names and the releases. "names" has a concern (concerns.go), and
+  # a topic of that table if the advice is special.
+  - &settings
+    id: setting-refused
+    probe: settings
+    names: [refused]
+    title: The new version does not start with the values of some settings.
+    next: Correct these values on every node.
+    source: the code that reads each setting
+  - <<: *settings
+    names: [fails later]
+    level: note
+    title: The new version fails as soon as it uses the values of some settings.
+  - <<: *settings
     id: tomcat-basedir
     runbook: true
-    new: {since: 2.1.1}
-    probe: empty property
-    names: [server.tomcat.basedir]
+    names: [refused, basedir]
     title: The new version does not start with the empty server.tomcat.basedir of older releases ("Failed to bind properties").
     next: Set it to "file:.".
     source: measured on 2.2.3 and 2.5.1; alibaba/nacos#8960; 1.4.4 and 2.1.1 bring Spring Boot 2.6
-  - {<<: *basedir, new: {since: 1.4.4, before: 2.0.0}}
+  - <<: *settings
+    id: token-secret
+    names: [refused, token secret]
+    title: The new version refuses the secret for tokens. Nacos 2.2 and later then do not start, and earlier releases let nobody log in.
+    next: Set at least 32 bytes in Base64 on every node, first for the old version. If that version takes your secret as plain text,
+      encode the same text in Base64, and the tokens of running clients stay valid.
+    source: measured on 2.0.4 and 2.5.1; NacosJwtParser
+  - <<: *settings
+    id: token-key
+    names: [differs, token secret]
+    if: [authentication]
+    level: note
+    title: The new version signs tokens with another key, so running clients are locked out (403) until they log in again.
+    next: Give both versions the present key in standard Base64. If the old version takes the secret as plain text, encode that text.
+      Otherwise remove what it ignores, such as the last of 69 characters. Or restart the clients.
+    source: NacosJwtParser of 2.2.1 and 2.3.0; alibaba/nacos#10304 and alibaba/nacos#11887
+  - <<: *settings
+    id: setting-read-differently
+    names: [differs]
+    level: note
+    title: Some settings have another effect in the new version.
+    next: Check that you want the new effect.
+  - <<: *settings
+    id: setting-not-read
+    names: [dropped]
+    level: note
+    title: The new version ignores values that you have set.
+    next: Check whether you depend on them.
+  - <<: *settings
+    id: settings-file
+    names: [dropped file]
+    title: The new image does not read init.d/custom.properties, and so loses settings of the database, the login or the addresses.
+    next: Move all its settings to the variables of the container, or to conf/application.properties.
+    source: docker-startup.sh of the images; nacos-group/nacos-docker#188
+  - &renamed
+    <<: *settings
+    id: renamed-property
+    runbook: true
+    names: [vital old name]
+    title: The new version reads some of your settings under new names.
+    next: Move each value to the new name, and remove the old name.
+  - {<<: *renamed, names: [old name], level: note}
+  - <<: *renamed
+    names: [fatal name]
+    title: Nacos 3 also gives server.port to its console, which then fails to start ("Port 8848 was already in use").
+    source: measured on 3.0.3; nacos-console.properties
+  - <<: *renamed
+    id: datasource-platform
+    to: {since: 3.3.0}
+    names: [vital old name, database]
+    title: Nacos 3.3 ignores spring.datasource.platform. A single server then starts on an empty Derby database.
+    source: upgrade manual of 3.3; alibaba/nacos#15552 and alibaba/nacos#15856
+  - <<: *renamed
+    id: overridden-property
+    to: {since: 3.3.0}
+    names: [overridden]
+    title: Nacos 3.3 has new names for the settings of authentication. Its shipped file sets them, and they override the old names, so
+      LDAP or OIDC turns into built-in accounts, and the lifetime and the cache of tokens get their defaults.
+    source: upgrade manual of 3.3
+  - &default
+    <<: *settings
+    id: setting-default
+    names: [default]
+    level: note
+    title: Some settings that you have not set get another default.
+    next: Set them if you depend on the old default.
+  - <<: *default
+    id: authentication
+    to: {since: 3.2.0}
+    names: [default, authentication]
+    title: Unless a file says otherwise, Nacos 3.2 and later ask clients to log in.
+    next: Give them accounts, or set nacos.core.auth.enabled=false.
+    source: the application.properties inside nacos-server.jar of 3.2.0
+  - <<: *default
+    id: metrics
+    to: {since: 2.1.0}
+    names: [default, metrics]
+    title: Nacos 2.0 serves /actuator/prometheus by default, and later releases do not.
+    next: If Prometheus reads that route, set management.endpoints.web.exposure.include=prometheus on every node.
+    source: measured from 2.0.4 to 2.5.1; the application.properties inside nacos-server.jar of 2.0.4 and 2.1.0
+
+  # Settings that must be there
+  - id: authentication
+    from: {since: 3.2.0, before: 3.3.0}
+    to: {since: 3.3.0}
+    probe: missing property
+    names: [nacos.core.auth.enabled]
+    level: note
+    title: Nacos 3.3 asks clients to log in by default.
+    next: Give them accounts, or set nacos.core.auth.enabled=false.
+    source: alibaba/nacos#15357
   - &secret
     id: token-secret
     runbook: true
     new: {since: 2.2.2, before: 3.0.0}
     if: [authentication]
-    probe: weak secret
+    probe: missing secret
     names: [nacos.core.auth.plugin.nacos.token.secret.key]
     title: The new version does not start without a secret for tokens.
     next: Set at least 32 bytes in Base64, the same on every node. Since 2.1.0, nacos.core.auth.default.token.secret.key is ignored.
@@ -504,16 +604,6 @@ rules:
     title: A secret of these servers is published, so anybody who reaches them can act as an administrator.
     next: Replace it on every node, apart from the upgrade. Another secret for tokens locks running clients out until they log in again.
     source: the shipped properties and the manuals of Nacos 1.2 to 2.2.0
-  - id: overridden-property
-    runbook: true
-    new: {since: 3.3.0}
-    probe: overridden property
-    names: [nacos.core.auth.system.type, nacos.core.auth.caching.enabled, nacos.core.auth.plugin.nacos.token.expire.seconds,
-      nacos.core.auth.plugin.nacos.token.cache.enable]
-    title: Nacos 3.3 has new names for the settings of authentication. Its shipped file sets them, and they override the old names, so
-      LDAP or OIDC turns into built-in accounts, and the lifetime and the cache of tokens get their defaults.
-    next: Give your values to the new names, which begin with nacos.plugin.auth. The runbook does that.
-    source: upgrade manual of 3.3
   - &identity
     id: server-identity
     runbook: true
@@ -524,6 +614,7 @@ rules:
     title: With authentication, the new version does not start without a server identity.
     next: Set the same values on every node.
     source: AuthConfigs of 2.2.1 and 2.3.1
+  - {<<: *identity, new: {since: 1.4.5, before: 2.0.0}, if: [authentication], source: AuthConfigs of 1.4.5}
   - {<<: *identity, new: {since: 2.2.1, before: 2.3.1}, if: [no cluster, authentication]}
   - <<: *identity
     new: {since: 3.0.0}
@@ -545,47 +636,6 @@ rules:
     title: The node has this file from an earlier attempt. With it, the new version refuses the Raft requests of the old nodes at once.
     next: Delete the file on every node.
     source: JRaftAuthUpgradeCoordinator.loadState
-  - id: renamed-property
-    runbook: true
-    new: {since: 3.0.0}
-    probe: property is set
-    names: [server.port]
-    title: Nacos 3 also gives server.port to its console, which then fails to start ("Port 8848 was already in use").
-    next: Rename it to nacos.server.main.port.
-    source: measured on 3.0.3; nacos-console.properties
-  - id: renamed-property
-    runbook: true
-    new: {since: 3.0.0}
-    probe: renamed property
-    names: [server.servlet.context-path, nacos.server.contextPath, /nacos]
-    title: Nacos 3 has a new property for the context path.
-    next: Move the value to the new name, and remove the old one.
-    source: nacos-server.properties of 3.0.3
-  - id: datasource-platform
-    runbook: true
-    new: {since: 3.3.0}
-    probe: old platform
-    title: Nacos 3.3 ignores spring.datasource.platform. A single server then starts on an empty Derby database.
-    next: Give its value to nacos.plugin.datasource-dialect.type.
-    source: upgrade manual of 3.3; alibaba/nacos#15552 and alibaba/nacos#15856
-  - id: authentication
-    from: {before: 3.3.0}
-    to: {since: 3.3.0}
-    probe: missing property
-    names: [nacos.core.auth.enabled]
-    level: note
-    title: Nacos 3.3 asks clients to log in by default.
-    next: Give them accounts, or set nacos.core.auth.enabled=false.
-    source: alibaba/nacos#15357
-  - id: metrics
-    from: {since: 2.0.0, before: 2.1.0}
-    to: {since: 2.1.0}
-    probe: missing property
-    names: [management.endpoints.web.exposure.include]
-    level: note
-    title: Nacos 2.0 serves /actuator/prometheus by default, and later releases do not.
-    next: If Prometheus reads that route, set management.endpoints.web.exposure.include=prometheus on every node.
-    source: measured from 2.0.4 to 2.5.1; the application.properties inside nacos-server.jar of 2.0.4 and 2.1.0
 
   # Around the servers
   - id: java

@@ -39,6 +39,7 @@ func (p *Plan) ShortText() string {
 	}
 
 	writeItems(&b, string(finding.Note), notes...)
+	writeItems(&b, "settings", p.summarizeSettings()...)
 	if p.Move != "" {
 		writeItems(&b, "instead", shortMoveAdvice)
 	}
@@ -69,6 +70,7 @@ func (p *Plan) Text() string {
 		}
 		writeItems(&b, "  tried", s.Rehearsals...)
 		p.writeFindings(&b, i+1)
+		writeSettings(&b, s.Settings)
 		b.WriteString("\n")
 		writeItems(&b, "before", s.Before...)
 		writeItems(&b, "during", s.During...)
@@ -135,6 +137,68 @@ func (p *Plan) writeFindings(b *strings.Builder, step int) {
 				writeItems(b, "  source", f.Source)
 			}
 		}
+	}
+}
+
+// verdicts are in the order in which a plan lists them.
+var verdicts = []Verdict{Refused, ReadDifferently, Renamed, NoLongerRead, DefaultChanges, NotKnown, Unchanged}
+
+// summarizeSettings returns one item for all steps, or no item. A setting counts for its most serious verdict.
+func (p *Plan) summarizeSettings() []string {
+	var all []Setting
+	for _, s := range p.Steps {
+		all = append(all, s.Settings...)
+	}
+	if len(all) == 0 {
+		return nil
+	}
+
+	// The few names that fit should be the names that the notes are about.
+	slices.SortStableFunc(all, func(a, b Setting) int { return int(b.matters - a.matters) })
+
+	var parts []string
+	isCounted := map[string]bool{}
+	for _, v := range verdicts {
+		var names []string
+		for _, s := range all {
+			if s.Verdict == v && !isCounted[s.Name] {
+				isCounted[s.Name] = true
+				names = append(names, s.Name)
+			}
+		}
+
+		if v == Unchanged {
+			parts = append(parts, fmt.Sprintf("%s: %d", v, len(names)))
+		} else if len(names) > 0 {
+			parts = append(parts, fmt.Sprintf("%s: %s", v, plaintext.List(names, ", ", 1)))
+		}
+	}
+
+	return []string{strings.Join(parts, "; ")}
+}
+
+// writeSettings gives each setting a line. The unchanged settings about which there is no more to say share an item.
+func writeSettings(b *strings.Builder, settings []Setting) {
+	if len(settings) > 0 {
+		b.WriteString("\n")
+	}
+
+	var unchanged []string
+	for _, v := range verdicts {
+		for _, s := range settings {
+			switch {
+			case s.Verdict != v:
+			case v == Unchanged && s.Detail == "":
+				unchanged = append(unchanged, s.Name)
+			default:
+				writeItems(b, "setting", fmt.Sprintf("%s: %s", v, s))
+			}
+		}
+	}
+
+	if len(unchanged) > 0 {
+		slices.Sort(unchanged)
+		writeItems(b, "setting", fmt.Sprintf("%s: %s", Unchanged, strings.Join(slices.Compact(unchanged), ", ")))
 	}
 }
 

@@ -58,6 +58,9 @@ func (r *Release) UnmarshalText(text []byte) (err error) {
 	return err
 }
 
+// inTable returns the version for the table of settings. For "2.1" that is a version after all releases 2.1.x.
+func (r Release) inTable() string { return fmt.Sprintf("%s.%d", r.line(), r.numbers[2]) }
+
 func (r Release) line() Version { return Version(100*r.numbers[0] + r.numbers[1]) }
 
 func (r Release) before(other Release) bool {

@@ -1,0 +1,317 @@
+package plan
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+)
+
+// Verdict says what a step does to a setting.
+type Verdict string
+
+// The verdicts. The last verdict is for a setting that the user has not set.
+const (
+	Unchanged       Verdict = "unchanged"
+	Renamed         Verdict = "renamed"
+	NoLongerRead    Verdict = "no longer read"
+	Refused         Verdict = "refused"
+	ReadDifferently Verdict = "read differently"
+	NotKnown        Verdict = "not known to us"
+	DefaultChanges  Verdict = "default changes"
+)
+
+// Setting is the verdict of a step on a property or a variable. It never has the user's value, which can be a secret.
+type Setting struct {
+	Name string `json:"name"`
+	// File is below the directory of the node. It is empty for conf/application.properties, and for a default.
+	File    string  `json:"file,omitempty"`
+	Verdict Verdict `json:"verdict"`
+	Detail  string  `json:"detail,omitempty"`
+
+	// concern and topic select the rule that reports the setting, as far as it matters.
+	concern concern
+	topic   string
+	matters truth
+}
+
+func (s Setting) String() string {
+	text := s.Name
+	if s.File != "" {
+		text += " in " + s.File
+	}
+
+	return strings.TrimSuffix(text+": "+s.Detail, ": ")
+}
+
+func verdict(v Verdict, format string, args ...any) Setting {
+	return Setting{Verdict: v, Detail: fmt.Sprintf(format, args...)}
+}
+
+func (s Setting) raises(c concern, matters truth) Setting {
+	s.concern = c
+	s.matters = matters
+
+	return s
+}
+
+// of adds which setting the verdict is about. A doubt about the value makes the concern uncertain.
+func (s Setting) of(row upgrade.Setting, v value, file string) Setting {
+	s.Name = plaintext.Cut(v.name, 120)
+	s.File = file
+	s.topic = row.Topic
+	if v.doubt != "" && s.matters != no {
+		s.matters = maybe
+		s.Detail = strings.TrimSpace(s.Detail + " (" + v.doubt + ")")
+	}
+
+	return s
+}
+
+// judgeSettings returns a verdict for each setting of the user, and the defaults that change.
+func (u transition) judgeSettings() (all []Setting) {
+	if u.Home == nil {
+		return nil
+	}
+
+	isSet := map[string]bool{}
+	for _, name := range slices.Sorted(maps.Keys(u.Home.Properties)) {
+		row, isKnown := upgrade.FindProperty(name)
+		isSet[row.Name] = true
+		switch {
+		case !isKnown && u.dropsFileOf(name):
+			s := unknownSetting(name, u.Home.Properties[name], u.Home.files[name])
+			s.Verdict = NoLongerRead
+			all = append(all, s.raises(isDropped, yes))
+		case !isKnown:
+			all = append(all, unknownSetting(name, u.Home.Properties[name], u.Home.files[name]))
+		case !u.corrected[name]:
+			v := u.property(name)
+			all = append(all, u.judgeProperty(row, v).of(row, v, u.Home.files[name]))
+		}
+	}
+
+	for _, each := range u.Home.environment {
+		all = append(all, u.judgeVariable(each))
+	}
+
+	for _, row := range upgrade.Settings() {
+		if s, changes := u.judgeDefault(row); changes && !isSet[row.Name] && !u.corrected[row.Name] {
+			all = append(all, s.of(row, u.property(row.Name), ""))
+		}
+	}
+
+	return all
+}
+
+// unknownSetting hides a line with a single word, which can be the rest of a secret.
+func unknownSetting(name, text, file string) Setting {
+	if !strings.Contains(name, ".") && strings.Trim(text, "= ") == "" {
+		name = "(a line without a value)"
+	}
+
+	return Setting{Name: plaintext.Cut(name, 120), File: file, Verdict: NotKnown}
+}
+
+// use is a value as a release reads it.
+type use struct {
+	upgrade.Reading
+	isRead, isValid, isDefault bool
+	text, meaning              string
+}
+
+func (u transition) use(row upgrade.Setting, r Release, text string) use {
+	reading, isRead := row.In(r.inTable())
+	if reading.Needs != "" && u.property(reading.Needs).isOn(false) == no {
+		isRead = false
+	}
+	if row.OverriddenBy != "" && u.property(row.OverriddenBy).text != "" {
+		other, _ := upgrade.FindProperty(row.OverriddenBy)
+		_, readsOther := other.In(r.inTable())
+		isRead = isRead && !readsOther
+	}
+
+	byDefault, _ := reading.Read(reading.Default)
+	meaning, isValid := reading.Read(text)
+	if !isValid && reading.Invalid == upgrade.IsIgnored {
+		meaning = byDefault
+	}
+
+	return use{Reading: reading, isRead: isRead, isValid: isValid, isDefault: meaning == byDefault, text: text, meaning: meaning}
+}
+
+// useBefore returns what the old version uses in place of a property: its value, or the value or the default of its earlier name.
+func (u transition) useBefore(row upgrade.Setting, v value) use {
+	before := u.use(row, u.from, v.raw)
+	if before.isRead {
+		return before
+	}
+
+	for _, earlier := range upgrade.Settings() {
+		if earlier.Renamed.To != row.Name && earlier.OverriddenBy != row.Name {
+			continue
+		}
+
+		old := u.property(earlier.Name)
+		if !old.isSet {
+			reading, _ := earlier.In(u.from.inTable())
+			old.raw = reading.Default
+		}
+		if used := u.use(earlier, u.from, old.raw); used.isRead && (old.isSet || !before.isRead) {
+			before = used
+		}
+	}
+
+	return before
+}
+
+func (u transition) judgeProperty(row upgrade.Setting, v value) Setting {
+	s := u.compare(row, u.useBefore(row, v), u.use(row, u.to, v.raw), v)
+	if row.Renamed.IsBetween(u.from.inTable(), u.to.inTable()) {
+		s = u.judgeRename(row, v)
+	}
+
+	// A refusal comes first, because to move that value into another file is not enough.
+	if u.dropsFileOf(v.name) && s.Verdict != Refused {
+		before := u.use(row, u.from, v.raw)
+		s = verdict(NoLongerRead, "the image of %s does not read this file", u.to)
+		if before.isRead && !before.isDefault {
+			return s.raises(vitalOr(row, inDroppedFile, isDropped), yes)
+		}
+	}
+
+	return s
+}
+
+// compare judges a value by what the two versions make of it. The first case that holds is the most serious.
+func (u transition) compare(row upgrade.Setting, before, after use, v value) Setting {
+	isUnseen := v.doubt != "" && v.text == ""
+	isUsed := u.meets(after.If)
+	switch {
+	case !after.isRead && !before.isRead:
+		return verdict(Unchanged, "neither version reads it")
+	case !after.isRead:
+		return u.judgeDropped(row, before, after, v)
+	case !after.isValid && after.Invalid == upgrade.IsIgnored && !isUnseen:
+		return verdict(Refused, "%s takes %s, and otherwise its default", u.to, after.Expected()).raises(isDropped, yes)
+	case !after.isValid && !isUnseen:
+		return u.judgeInvalid(row, before, after, v)
+	case !before.isRead && !after.isDefault:
+		return verdict(ReadDifferently, "%s ignores it, and %s reads it", u.from, u.to).raises(differs, isUsed)
+	case !before.isRead:
+		return verdict(Unchanged, "")
+	case v.doubt != "" && before.Takes != after.Takes && row.IsSecret:
+		return verdict(NotKnown, "%s takes %s", u.to, after.Expected()).raises(isRefused, isUsed)
+	case before.meaning == after.meaning || isUnseen:
+		return verdict(Unchanged, "")
+	case before.text != after.text:
+		return verdict(ReadDifferently, "%s has another value under the earlier name", u.from).raises(differs, isUsed)
+	}
+
+	return verdict(ReadDifferently, "%s takes %s; %s takes %s", u.from, before.Expected(), u.to, after.Expected()).raises(differs, isUsed)
+}
+
+func (u transition) judgeDropped(row upgrade.Setting, before, after use, v value) Setting {
+	s := verdict(NoLongerRead, "")
+	switch {
+	case row.OverriddenBy != "":
+		return verdict(NoLongerRead, "%s wins", row.OverriddenBy)
+	case after.Needs != "":
+		s.Detail = "it needs " + after.Needs + "=true"
+	case row.Instead != "" && u.from.before(u.to):
+		s.Detail = "see " + row.Instead
+	}
+
+	return s.raises(isDropped, truthOf(!before.isDefault || v.doubt != ""))
+}
+
+func (u transition) judgeInvalid(row upgrade.Setting, before, after use, v value) Setting {
+	isUsed := u.meets(after.If)
+	if isUsed == no {
+		return verdict(Unchanged, "not used without %s, for which %s takes %s", strings.Join(after.If, " and "), u.to, after.Expected())
+	}
+
+	s := verdict(Refused, "%s takes %s", u.to, after.Expected())
+	if isUsed == maybe {
+		s.Detail += "; not known whether this applies: " + strings.Join(after.If, ", ")
+	}
+
+	wasRefused := before.isRead && !before.isValid && u.meets(before.If) == yes
+	switch {
+	case row.IsSecret && v.text == "": // the rules for a missing secret report it
+		return s
+	case after.Invalid == upgrade.FailsLater:
+		return s.raises(failsLater, isUsed)
+	case wasRefused && row.IsSecret: // the environment often has the real secret
+		s.Detail += holdsForOldVersion
+		return s.raises(isRefused, maybe)
+	}
+
+	return s.raises(isRefused, isUsed)
+}
+
+// judgeRename also judges the value under its new name, to which the runbook or the operator will copy it.
+func (u transition) judgeRename(row upgrade.Setting, v value) Setting {
+	next, _ := upgrade.FindProperty(row.Renamed.To)
+	current := u.property(next.Name)
+	before := u.use(row, u.from, v.raw)
+	after := u.use(next, u.to, v.raw)
+	isCopied := before.isRead && current.text == "" && (v.text != "" || v.doubt != "")
+
+	s := verdict(Renamed, "its new name is %s", next.Name)
+	if copied := u.compare(next, before, after, v); isCopied && copied.matters != no {
+		copied.Detail = s.Detail + "; " + copied.Detail
+		return copied
+	}
+
+	switch old := row.Renamed.Old; {
+	case old == upgrade.OldIsFatal:
+		return s.raises(hasFatalName, yes)
+	case old == upgrade.OldIsOverridden && !current.isSet:
+		return verdict(Renamed, "it is set, and %s is not", next.Name).raises(isOverridden, maybe)
+	case old == upgrade.OldIsOverridden && !strings.EqualFold(current.text, v.text):
+		return verdict(Renamed, "%s has another value", next.Name).raises(isOverridden, yes)
+	case old == upgrade.OldIsRead:
+		return s
+	case row.IsSecret: // where the secret is needed at once, the rules for a missing secret report it
+		return s.raises(hasOldName, truthOf(isCopied && u.meets(after.If) == no))
+	}
+
+	return s.raises(vitalOr(row, hasVitalOldName, hasOldName), truthOf(isCopied && (!after.isDefault || v.doubt != "")))
+}
+
+// judgeVariable is never certain, because nothing shows whether the container gets the file.
+func (u transition) judgeVariable(each variable) Setting {
+	old, wasRead := upgrade.FindVariable(each.name, u.from.inTable())
+	row, isRead := upgrade.FindVariable(each.name, u.to.inTable())
+	if _, isKnown := upgrade.FindSetting(each.name); !isKnown && !wasRead && !isRead {
+		return unknownSetting(each.name, each.text, each.file)
+	}
+
+	v := value{name: each.name, raw: each.text, text: strings.TrimSpace(each.text), isSet: true}
+	if strings.Contains(each.text, "${") {
+		v = value{name: each.name, isSet: true, doubt: "depends on another variable"}
+	}
+
+	u.Home = nil // other variables can override the properties that decide whether the value is used
+	s := u.compare(row, u.use(old, u.from, v.raw), u.use(row, u.to, v.raw), v)
+	v.doubt = "if the container gets this file"
+
+	return s.of(row, v, each.file)
+}
+
+func (u transition) judgeDefault(row upgrade.Setting) (s Setting, changes bool) {
+	before, wasRead := row.In(u.from.inTable())
+	after, isRead := row.In(u.to.inTable())
+	if !wasRead || !isRead || before.Default == after.Default || u.meets(after.If) == no {
+		return s, false
+	}
+	if row.IsSecret { // other rules report a secret that is missing or published
+		return verdict(DefaultChanges, "only one of the versions has a default"), true
+	}
+
+	return verdict(DefaultChanges, "from %q to %q", before.Default, after.Default).raises(hasNewDefault, u.meets(after.If)), true
+}
