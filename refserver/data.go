@@ -67,6 +67,7 @@ func (s *Server) loadState(ctx context.Context) (state, error) {
 		return state{}, err
 	}
 	st := state{registry: naming.New(s.b, s.clock), configs: config.New(s.b.Config, s.options.configs, s.clock), accounts: directory, locks: locks.New(s.clock.Now)}
+	st.configs.SetJobFault(s.b.Mutation.Job)
 	if s.b.Locks.HaveOwners {
 		st.ownedLocks = ownedlocks.New(s.clock)
 	}

@@ -6,6 +6,8 @@ type Mutation struct {
 	Rewrites []Rewrite
 	// Locks with owners outlive their connections. Source: only mutants have it.
 	KeepsLocks bool
+	// The defect of a background job. Source: only mutants have it.
+	Job JobFault
 }
 
 // Rewrite replaces text in HTTP messages or in unary gRPC calls. The text of an HTTP message is that of HTTP/1.1, with headers and
@@ -20,3 +22,37 @@ type Rewrite struct {
 	// Old is a regular expression. New replaces all its matches, and can refer to its groups as ${1}.
 	Old, New string
 }
+
+// JobFault is a defect of one background job.
+type JobFault struct {
+	Job    Job
+	Defect JobDefect
+}
+
+// Job is work that a server does in the background.
+type Job string
+
+// The jobs that can have a defect.
+const (
+	BeatCheck        Job = "beat-check"
+	HealthCheck      Job = "health-check"
+	ClientCleaner    Job = "client-cleaner"
+	ServiceCleaner   Job = "service-cleaner"
+	MetadataCleaner  Job = "metadata-cleaner"
+	ServicePush      Job = "push"
+	ConfigDump       Job = "dump"
+	ConfigNotifier   Job = "notifier"
+	LongPollNotifier Job = "long-poll-notifier"
+)
+
+// JobDefect is what a job does wrong.
+type JobDefect string
+
+// A job that ignores a part of its key takes only the first of the items that differ in that part.
+const (
+	DoesNotRun       JobDefect = "does-not-run"
+	RunsAfterRestart JobDefect = "runs-after-restart" // a cleaner takes all data that the server has loaded for expired
+	IgnoresNamespace JobDefect = "ignores-namespace"
+	IgnoresGroup     JobDefect = "ignores-group"
+	IgnoresCluster   JobDefect = "ignores-cluster"
+)

@@ -61,6 +61,8 @@ type Case struct {
 	Steps string `json:"steps"`
 	// Attempts has one attempt, or two if they disagree.
 	Attempts []Attempt `json:"attempts"`
+	// Timelines has a timeline for each attempt at a case about old data. Attempts then has their last answers.
+	Timelines []Timeline `json:"timelines,omitempty"`
 }
 
 // New returns a baseline without answers.

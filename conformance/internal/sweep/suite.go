@@ -156,6 +156,7 @@ func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 	suite.Scenarios = append(suite.Scenarios, s.restartScenario())
 	suite.Scenarios = append(suite.Scenarios, s.settingScenarios()...)
 	suite.Scenarios = append(suite.Scenarios, s.logScenarios()...)
+	suite.Scenarios = append(suite.Scenarios, s.oldDataScenarios()...)
 	// Destructive scenarios run in the order of their suites. Names spoil a server for good, so they come last.
 	for _, a := range slices.Backward(areas) {
 		suite.Scenarios = append(suite.Scenarios, s.scenario(a, true))
@@ -172,6 +173,7 @@ func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 	suite.Checks = append(suite.Checks, s.settingChecks()...)
 	suite.Checks = append(suite.Checks, s.manyConfigsCheck())
 	suite.Checks = append(suite.Checks, s.logChecks()...)
+	suite.Checks = append(suite.Checks, s.oldDataChecks()...)
 	return suite
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/clock"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/java"
 )
@@ -77,7 +78,7 @@ func (d *dumpQueue) clear() {
 // scheduleDump queues a write for the next tick.
 func (c *Store) scheduleDump(key Key, name string) {
 	d := dump{key, name}
-	if c.dumps.listed[d] {
+	if c.dumps.listed[d] || c.skipsInJob(behaviour.ConfigDump, key) {
 		return
 	}
 	c.dumps.listed[d] = true

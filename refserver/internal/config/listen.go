@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )
 
 // Notifier notifies the listeners of connections.
@@ -131,7 +133,9 @@ func (e event) concerns(l Listener) bool {
 // the lock.
 func (c *Store) announce(news []event) (calls []func()) {
 	for _, about := range news {
-		c.completePolls(about)
+		if !c.skipsInJob(behaviour.LongPollNotifier, about.key) {
+			c.completePolls(about)
+		}
 		if changed := c.watchers.observers[about.key]; changed != nil {
 			calls = append(calls, changed)
 		}
@@ -142,7 +146,7 @@ func (c *Store) announce(news []event) (calls []func()) {
 			}
 		}
 		n := c.watchers.notifier
-		if n != nil && len(listeners) > 0 {
+		if n != nil && len(listeners) > 0 && !c.skipsInJob(behaviour.ConfigNotifier, about.key) {
 			slices.SortFunc(listeners, func(a, b Listener) int { return strings.Compare(a.Client, b.Client) })
 			calls = append(calls, func() { n.NotifyChange(about.key, listeners) })
 		}

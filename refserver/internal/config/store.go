@@ -46,6 +46,7 @@ type Store struct {
 	lastID   int64
 	share    int64
 
+	jobs  clock.JobFilter
 	stops []func()
 }
 

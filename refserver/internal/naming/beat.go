@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )
 
 // Beat is a heartbeat of an ephemeral instance.
@@ -249,7 +251,7 @@ func (r *Registry) checkPublication(c *client, p *publication) {
 	s, expired := p.service, false
 	for i := range p.instances {
 		in := &p.instances[i]
-		if r.skipsCheck(s, in.record) {
+		if r.skipsCheck(s, in.record) || r.skipsInJob(behaviour.BeatCheck, s, in.cluster) {
 			continue
 		}
 		if in.healthy && r.b.Heartbeat.MarksUnhealthy && r.timedOut(s, in, KeyBeatTimeout, r.b.Heartbeat.Timeout) {

@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 	"time"
+
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )
 
 // Change is a change of the stored services, namespaces or switches.
@@ -115,6 +117,9 @@ func (c InstanceMetadataPut) apply(r *Registry, at time.Time) {
 		s.overlays = map[string]*InstanceMetadata{}
 	}
 	s.overlays[c.ID] = c.Overlay.clone()
+	if r.expiresWithRestart(behaviour.MetadataCleaner, s) {
+		r.marks[expiredMetadata{s, c.ID}] = time.Time{}
+	}
 	r.changed(s, r.b.Push.OnMetadata)
 	s.assumesEphemeral = r.b.View.AssumesEphemeral
 }

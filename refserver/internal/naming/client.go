@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/clock"
 )
 
@@ -190,6 +191,10 @@ func (r *Registry) Clients() []ClientInfo {
 func (r *Registry) dropSilentClients() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	if r.jobs.Skips(behaviour.ClientCleaner, clock.JobKey{}) {
+		return
+	}
+
 	now := r.clock.Now()
 	for _, c := range r.clients {
 		if c.kind != Ephemeral && !c.copied || !r.b.Cluster.CopiesExpire && !r.ownsClient(c) {

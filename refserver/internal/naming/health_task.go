@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/clock"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/probe"
 )
@@ -207,7 +208,7 @@ func (t *checkTask) each(visit func(*client, *publication, *published)) {
 func (r *Registry) check(t *checkTask, c *client, p *publication, in *published) {
 	cluster := r.clusterOf(p.service, in.cluster)
 	kind := cluster.Checker.Type
-	if _, probed := r.probePace(kind); !probed {
+	if _, probed := r.probePace(kind); !probed || r.skipsInJob(behaviour.HealthCheck, p.service, in.cluster) {
 		return
 	}
 	if in.check.running {

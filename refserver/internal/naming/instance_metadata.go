@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )
 
 // InstanceMetadata is operational metadata of an instance: what operators wrote, as opposed to what was registered.
@@ -53,6 +55,8 @@ type expiredMetadata struct {
 	overlay string
 }
 
+func (m expiredMetadata) cluster() string { return m.overlay[strings.LastIndex(m.overlay, ":")+1:] }
+
 // startExpiry starts the time after which metadata is removed, unless it runs already.
 func (r *Registry) startExpiry(m expiredMetadata) {
 	if _, ok := r.marks[m]; !ok {
@@ -89,6 +93,7 @@ func (r *Registry) dropExpiredMetadata() {
 	for m, since := range r.marks {
 		switch {
 		case now.Sub(since) <= r.b.Cleaning.MetadataExpiry:
+		case r.skipsInJob(behaviour.MetadataCleaner, m.service, m.cluster()):
 		case m.overlay == "":
 			expired = append(expired, ServiceRemoved{m.service.key})
 		default:

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/clock"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
@@ -170,6 +171,9 @@ func (r *Registry) deliveries(s *service, p *pushTask) []delivery {
 			continue
 		}
 		to := Subscription{c.id, s.key, c.subscriptions[s]}
+		if r.skipsInJob(behaviour.ServicePush, s, to.Subscriber.Clusters) {
+			continue
+		}
 		seen := sight{c.kind, to.Subscriber.Clusters}
 		if r.b.Push.SharesViews {
 			seen.clusters = ""

@@ -62,6 +62,7 @@ type Registry struct {
 	probes *probe.Pool
 	random *rand.Rand
 
+	jobs  clock.JobFilter
 	stops []func()
 }
 
@@ -74,6 +75,7 @@ func New(b behaviour.Behaviour, c *clock.Clock) *Registry {
 		switches: defaultSwitches(b), pushers: map[Kind]Pusher{}, held: map[*service]bool{}, namespaces: map[string]bool{},
 		names: syntax(b.Services.NameSyntax), clusterNames: syntax(b.Services.ClusterSyntax),
 	}
+	r.jobs.Fault = b.Mutation.Job
 	r.watches = newWatches(r)
 	r.writes = durable.NewWriter(&r.mu, c.Now, r.apply)
 	r.stops = append(r.stops,

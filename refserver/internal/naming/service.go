@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/clock"
 )
 
@@ -172,8 +173,8 @@ func (r *Registry) dropEmptyServices() {
 		}
 		s.emptyPasses++
 		emptyOftenEnough := s.emptyPasses >= r.b.Cleaning.EmptyServicePasses
-		unchangedLongEnough := now.Sub(s.updated) >= r.b.Cleaning.EmptyServiceExpiry
-		if !emptyOftenEnough || !unchangedLongEnough {
+		unchangedLongEnough := now.Sub(s.updated) >= r.b.Cleaning.EmptyServiceExpiry || r.expiresWithRestart(behaviour.ServiceCleaner, s)
+		if !emptyOftenEnough || !unchangedLongEnough || r.skipsInJob(behaviour.ServiceCleaner, s, "") {
 			continue
 		}
 		if r.b.Cleaning.SparesSubscribed && len(s.subscribers) > 0 {

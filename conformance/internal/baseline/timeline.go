@@ -1,0 +1,108 @@
+package baseline
+
+import (
+	"slices"
+	"time"
+)
+
+// Timeline has the answers to one read while its data ages.
+type Timeline struct {
+	Spans []Span `json:"spans"`
+	// Tolerance is how much earlier or later another run of the same build can show a change.
+	Tolerance time.Duration `json:"tolerance"`
+}
+
+// Span is an answer with the ages between which all reads have got it. From is rounded up and Until down, so a short span ends before
+// it begins.
+type Span struct {
+	Answer Answer        `json:"answer"`
+	From   time.Duration `json:"from"`
+	Until  time.Duration `json:"until"`
+}
+
+// TimedChange is a change with an age at which it shows.
+type TimedChange struct {
+	Change Change
+	Age    time.Duration
+}
+
+// shortestChange is how long two runs must differ beyond the tolerance. So no single answer is a change.
+const shortestChange = 8 * time.Second
+
+// Extend adds the span of one read to a timeline.
+func (f *File) Extend(t *Timeline, read Span) {
+	last := len(t.Spans) - 1
+	if last >= 0 && len(f.betweenSpans(t.Spans[last], read)) == 0 {
+		t.Spans[last].Until = read.Until
+		return
+	}
+	t.Spans = append(t.Spans, read)
+}
+
+// End returns the last answer of a timeline, which must have a span.
+func (t Timeline) End() Attempt { return Attempt{Answer: t.Spans[len(t.Spans)-1].Answer} }
+
+// EndsAlike reports whether a timeline ends as the baseline does, or one of them ends with an earlier answer of the other.
+func (f *File) EndsAlike(old Case, now Timeline) bool {
+	if len(now.Spans) == 0 {
+		return false
+	}
+
+	isOldEnd := func(s Span) bool { return len(withoutChance(f.Changes(old, []Attempt{{Answer: s.Answer}}))) == 0 }
+	isNewEnd := func(s Span) bool { return len(f.betweenSpans(s, now.Spans[len(now.Spans)-1])) == 0 }
+	hasNewEnd := func(t Timeline) bool { return slices.ContainsFunc(t.Spans, isNewEnd) }
+	return slices.ContainsFunc(now.Spans, isOldEnd) || slices.ContainsFunc(old.Timelines, hasNewEnd)
+}
+
+// ChangesOverTime returns what a timeline answers differently than all timelines of the baseline.
+func (f *File) ChangesOverTime(old Case, now Timeline) (all []TimedChange) {
+	for i, timeline := range old.Timelines {
+		found := f.betweenTimelines(timeline, now)
+		if i == 0 {
+			all = found
+		}
+		all = slices.DeleteFunc(all, func(c TimedChange) bool { return !slices.ContainsFunc(found, c.hasValuesOf) })
+	}
+	return all
+}
+
+func (c TimedChange) hasValuesOf(other TimedChange) bool {
+	return c.Change.isAt(other.Change) && c.Change.Old == other.Change.Old && c.Change.New == other.Change.New
+}
+
+// betweenTimelines compares the answers at each age around which one of the two runs has not changed for the tolerance.
+func (f *File) betweenTimelines(old, now Timeline) (all []TimedChange) {
+	tolerance := max(old.Tolerance, now.Tolerance)
+	for _, before := range old.Spans {
+		for _, after := range now.Spans {
+			age, overlaps := before.overlap(after, tolerance)
+			if !overlaps {
+				age, overlaps = after.overlap(before, tolerance)
+			}
+			if !overlaps {
+				continue
+			}
+
+			for _, c := range f.betweenSpans(before, after) {
+				all = append(all, TimedChange{c, age})
+			}
+		}
+	}
+	return all
+}
+
+// overlap returns the first age that the span, without a margin at both ends, shares with another span for long enough.
+func (s Span) overlap(other Span, margin time.Duration) (age time.Duration, overlaps bool) {
+	from := max(s.From+margin, other.From)
+	until := min(s.Until-margin, other.Until)
+	return from, until-from >= shortestChange
+}
+
+func (f *File) betweenSpans(old, now Span) []Change {
+	return withoutChance(f.between(Attempt{Answer: old.Answer}, Attempt{Answer: now.Answer}))
+}
+
+// withoutChance removes the changes of orders and of the relations of times. Only many attempts can tell such changes from chance.
+func withoutChance(changes []Change) []Change {
+	return slices.DeleteFunc(changes, func(c Change) bool { return c.Kind == OfOrder || (isRelation(c.Old) && isRelation(c.New)) })
+}

@@ -1,0 +1,256 @@
+package sweep
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+)
+
+const (
+	// roundTime is the time between two rounds of reads and heartbeats.
+	roundTime = 5 * time.Second
+	// jobDelay is how late a job may be without any sign in the times of requests.
+	jobDelay = 10 * time.Second
+	// longestStall is how late a round may be. After 20 s without a request, Nacos begins to remove connections.
+	longestStall = 15 * time.Second
+	// longestSteps is how long the steps of a stage may take. They must be far quicker than the expiry of metadata.
+	longestSteps = 30 * time.Second
+	// longestCreation is how old data may be when its first stage or the restart begins, so that no cleaner has removed it for good.
+	longestCreation = 110 * time.Second
+)
+
+// oldCopy is an item on the server, with its twins and their clients.
+type oldCopy struct {
+	item    *oldItem
+	attempt *attempt
+	clients *oldClients
+	twins   []twin
+	reads   []oldRead
+
+	// stages has the results so far, and commands the steps.
+	stages   []stageResult
+	commands []string
+	requests int
+	// doubt says why the further answers prove no change. It is empty as a rule.
+	doubt string
+}
+
+// stageResult has a timeline for each read of a copy.
+type stageResult struct {
+	timelines []baseline.Timeline
+	commands  []string
+	doubt     string
+}
+
+// origin is the interval from which the ages of a stage count.
+type origin struct {
+	began, ended time.Time
+	// period is how much the schedule of the jobs can differ between two runs.
+	period time.Duration
+}
+
+func (r *run) newOldCopy(ctx context.Context, item *oldItem) *oldCopy {
+	a := r.newAttempt(false)
+	a.variables["space"] = a.variables["id"]
+	a.skipsUndo = true // the server ends with the run
+	return &oldCopy{item: item, attempt: a, clients: newOldClients(ctx, a), twins: item.twins(), reads: r.readsOf(item)}
+}
+
+func (c *oldCopy) noteDoubt(format string, args ...any) {
+	c.doubt = cmp.Or(c.doubt, fmt.Sprintf(format, args...))
+}
+
+// limit notes a doubt if something has taken too long.
+func (c *oldCopy) limit(what string, took, longest time.Duration) {
+	if took > longest {
+		c.noteDoubt("%s took %s", what, took.Round(time.Second))
+	}
+}
+
+func (c *oldCopy) twinsOn(side string) []twin {
+	return slices.DeleteFunc(slices.Clone(c.twins), func(t twin) bool { return t.side != side })
+}
+
+func (c *oldCopy) create(ctx context.Context) {
+	if slices.Contains(c.item.allSteps(), openPort) {
+		if err := c.clients.choosePorts(); err != nil {
+			c.noteDoubt("no port for health checks: %v", err)
+		}
+	}
+
+	c.perform(ctx, c.item.Given, c.twins)
+	c.perform(ctx, c.item.Before, c.twinsOn(alikeSide))
+}
+
+// perform takes each step for each twin. The item comes last, so that the variables have what its steps yield.
+func (c *oldCopy) perform(ctx context.Context, steps []string, twins []twin) {
+	for _, text := range steps {
+		if text == pause {
+			c.attempt.wait(ctx, pause)
+			c.commands = append(c.commands, "sleep 2")
+			continue
+		}
+
+		for _, t := range slices.Backward(twins) {
+			c.takeStep(ctx, text, t)
+		}
+	}
+}
+
+// takeStep retries, because a server that has just started refuses some writes. The cases of a route report a lasting refusal.
+func (c *oldCopy) takeStep(ctx context.Context, text string, t twin) {
+	name, variables, _ := strings.Cut(text, " ")
+	if act := clientActions[name]; act != nil {
+		if err := act(c.clients, t); err != nil {
+			c.noteDoubt("%s has failed: %v", name, err)
+		}
+		c.commands = append(c.commands, fmt.Sprintf("# the client of %s: %s", cmp.Or(t.name, "the item"), name))
+		return
+	}
+
+	route := c.attempt.routeOf(name)
+	with := t.with.And(parseVariables(variables))
+	c.commands = append(c.commands, c.command(route, with))
+
+	isAccepted := poll.Until(ctx, longestStall, time.Second, func() bool {
+		answer, _ := c.send(ctx, route, with)
+		if answer.IsMissing() { // the server may still carry it out
+			c.noteDoubt("%s got no answer", route)
+		}
+
+		c.attempt.takeYields(route, answer.Body)
+		return c.doubt != "" || outcomeOf(route, answer.Answer) == accepted
+	})
+	if !isAccepted {
+		c.noteDoubt("%s was refused", route)
+	}
+}
+
+func (c *oldCopy) command(route *description.Route, with description.Variables) string {
+	return c.attempt.printable(route.Request(c.attempt.variables.And(with)).Command())
+}
+
+// send returns the answer, and when the request has got its turn.
+func (c *oldCopy) send(ctx context.Context, route *description.Route, with description.Variables) (_ response, sent time.Time) {
+	a := c.attempt
+	if route.API == description.GRPC {
+		if err := c.clients.connect(with["connection"], route.Area.Name); err != nil {
+			return failed(err), time.Now()
+		}
+	}
+
+	// The timelines are the evidence.
+	a.sent = nil
+	a.exchanges = nil
+	c.requests++
+
+	send := a.prepare(ctx, route, with, nil)
+	defer a.takeTurn()()
+	sent = time.Now()
+	return send(), sent
+}
+
+// age goes through the stages. restart is nil unless the server has just restarted.
+func (c *oldCopy) age(ctx context.Context, restart *origin) {
+	for i, stage := range c.item.Stages {
+		poll.Sleep(ctx, stage.After)
+
+		from := origin{began: time.Now(), period: cmp.Or(stage.Period, c.item.Period)}
+		c.perform(ctx, stage.All, c.twins)
+		c.perform(ctx, stage.Steps, c.twinsOn(alikeSide))
+		c.perform(ctx, stage.Others, c.twinsOn(otherSide))
+		from.ended = time.Now()
+		c.limit("the steps", from.ended.Sub(from.began), longestSteps)
+
+		if restart != nil && i == 0 && len(stage.Steps) == 0 {
+			from = origin{restart.began, restart.ended, min(restart.period, from.period)}
+		}
+
+		timelines := c.watch(ctx, stage, from)
+		c.stages = append(c.stages, stageResult{timelines, slices.Clone(c.commands), c.doubt})
+		c.commands = append(c.commands, sleepCommand(stage.Lasts))
+	}
+}
+
+func sleepCommand(d time.Duration) string { return fmt.Sprintf("sleep %.0f", d.Seconds()) }
+
+// watch reads until the end of a stage. The longest delay of a round adds to the tolerance.
+func (c *oldCopy) watch(ctx context.Context, stage oldStage, from origin) []baseline.Timeline {
+	timelines := make([]baseline.Timeline, len(c.reads))
+	due := time.Now()
+	end := due.Add(stage.Lasts)
+	var stall time.Duration
+
+	for round := 0; ctx.Err() == nil; round++ {
+		isLast := !due.Before(end)
+		c.repeat(ctx, c.item.Repeats, c.twins[:1])
+		c.repeat(ctx, stage.OthersRepeat, c.twinsOn(otherSide))
+
+		for i, read := range c.reads {
+			if (round+i)%read.every == 0 || (isLast && read.isWatched()) {
+				c.sample(ctx, read, from, &timelines[i])
+			}
+		}
+
+		took := time.Since(due)
+		stall = max(stall, took)
+		if isLast {
+			break
+		}
+
+		due = due.Add(max(took, min(roundTime, end.Sub(due))))
+		poll.Sleep(ctx, time.Until(due))
+	}
+
+	if !c.item.isConnection() {
+		c.limit("a round of reads", stall, longestStall)
+	}
+	for i := range timelines {
+		timelines[i].Tolerance = from.period + jobDelay + stall
+		if stage.Lasts == 0 && len(timelines[i].Spans) > 0 {
+			timelines[i].Spans[0].Until = time.Hour // the answer is final
+		}
+	}
+	return timelines
+}
+
+// repeat sends heartbeats. The reads show whether the server has taken them.
+func (c *oldCopy) repeat(ctx context.Context, steps []string, twins []twin) {
+	for _, text := range steps {
+		name, variables, _ := strings.Cut(text, " ")
+		for _, t := range twins {
+			c.send(ctx, c.attempt.routeOf(name), t.with.And(parseVariables(variables)))
+		}
+	}
+}
+
+// sample adds an answer to a timeline. It leaves out a slow answer, which can be the result of a timeout within the server.
+func (c *oldCopy) sample(ctx context.Context, read oldRead, from origin, timeline *baseline.Timeline) {
+	var answer response
+	var reader baseline.Reader
+	sent := time.Now()
+	if read.route == nil {
+		answer = c.clients.observation(read.observed, read.with["connection"])
+		reader = baseline.Reader{Route: read.observed, Names: c.attempt.names()}
+	} else {
+		answer, sent = c.send(ctx, read.route, read.with)
+		reader = c.attempt.wholeReader(read.route, read.with)
+	}
+
+	took := time.Since(sent)
+	if answer.IsMissing() || took > slowAnswer || (took > quickAnswer && !read.isWatched()) {
+		return
+	}
+
+	answer.Body = c.clients.withoutPorts(answer.Body)
+	span := baseline.Span{From: time.Since(from.began), Until: sent.Sub(from.ended)}
+	span.Answer, _ = c.attempt.readWhole(reader, answer)
+	c.attempt.Answers.Extend(timeline, span)
+}

@@ -1,0 +1,130 @@
+package sweep
+
+import (
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/internal/mutants"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// agingServer is a reference server on which an item ages.
+type agingServer struct {
+	line   string
+	change func(*behaviour.Behaviour)
+	// uptime is its age at the start of the scenario, and latency the longest time of a request.
+	uptime, latency time.Duration
+}
+
+func (server agingServer) run(t *testing.T, check string, old *baseline.File) (_ *baseline.File, result reports.BaselineComparison) {
+	s := fullSweep(server.line)
+	s.HasConsole = false
+	s.Answers = baseline.New()
+	s.Baseline = old
+	s.planned = map[string]bool{check: true}
+	s.intercept = func(next transport) transport {
+		return func(r description.Request) response {
+			time.Sleep(rand.N(server.latency + 1))
+			return next(r)
+		}
+	}
+
+	b, _ := behaviour.ForLine(behaviour.Line(server.line))
+	if server.change != nil {
+		server.change(&b)
+	}
+
+	synctest.Test(t, func(t *testing.T) {
+		options := []refserver.Option{refserver.WithBehaviour(b), refserver.WithDataDir(t.TempDir())}
+		source := must(embedded.StartInMemory(embedded.Options{Line: server.line, Options: options}))
+		defer source.Close()
+		time.Sleep(server.uptime)
+
+		rec := engine.NewRecorder("", time.Now(), func(e reports.Event) {
+			if e.Name == comparedEvent(check) {
+				result = decodeEvent[reports.BaselineComparison](e).(reports.BaselineComparison)
+			} else if doubt := decodeEvent[agedEvent](e).(agedEvent).Doubt; doubt != "" {
+				t.Log(doubt)
+			}
+		})
+		for _, scenario := range s.oldDataScenarios() {
+			if strings.Contains(check, scenario.ID+".") {
+				NewWithT(t).Expect(scenario.Run(t.Context(), source.Target(), rec)).To(Succeed())
+			}
+		}
+	})
+	return s.Answers, result
+}
+
+func TestOldDataPassesOnASlowServerWhoseJobsRunAtOtherTimes(t *testing.T) {
+	type row struct{ line, check string }
+	rows := map[string]row{}
+	for _, line := range []string{"1.4", "2.5", "3.2"} {
+		for _, item := range oldItems() {
+			if line == "2.5" || newLine(line).asCase(item) != nil {
+				rows[line+" "+item.check()] = row{line, item.check()}
+			}
+		}
+	}
+
+	for name, row := range testenv.SomeNamed(t, rows, 2) {
+		t.Run(name, func(t *testing.T) {
+			old, _ := agingServer{line: row.line, uptime: 15 * time.Second}.run(t, row.check, nil)
+			_, result := agingServer{line: row.line, uptime: 31 * time.Second, latency: 600 * time.Millisecond}.run(t, row.check, old)
+
+			g := NewWithT(t)
+			g.Expect(result.Compared).To(BeNumerically(">", 0))
+			g.Expect(result).To(Equal(reports.BaselineComparison{Compared: result.Compared}))
+		})
+	}
+}
+
+func TestEachDefectOfABackgroundJobFailsABaseline(t *testing.T) {
+	baselines := map[string]*baseline.File{}
+	for _, m := range testenv.Some(t, mutants.OfJobs(), 2) {
+		t.Run(m.ID, func(t *testing.T) {
+			check := m.Kills[0]
+			server := agingServer{line: "2.5", uptime: 31 * time.Second} // the cleaner of services then comes as late as it can
+			if baselines[check] == nil {
+				baselines[check], _ = server.run(t, check, nil)
+			}
+
+			server.change = m.Change
+			_, result := server.run(t, check, baselines[check])
+			NewWithT(t).Expect(result.Differences).To(ContainElement(HaveField("Kind", reports.ChangedBehaviour)))
+		})
+	}
+}
+
+func TestOnlyFrequentPingsEndAConnection(t *testing.T) {
+	for name, state := range map[string]string{"pings": "open", "frequent-pings": "closed with too_many_pings"} {
+		answers, _ := agingServer{line: "2.5"}.run(t, "naming.sweep.old-data."+name, nil)
+
+		endOf := func(c baseline.Case) string { return c.Attempts[0].Answer.String() }
+		NewWithT(t).Expect(slices.Collect(maps.Values(answers.Cases))).To(HaveEach(WithTransform(endOf, ContainSubstring(state))))
+	}
+}
+
+func TestOldDataOnAnOverloadedServerProvesNothing(t *testing.T) {
+	const check = "naming.sweep.old-data.silent-client"
+	old, _ := agingServer{line: "2.5"}.run(t, check, nil)
+	kept, result := agingServer{line: "2.5", latency: 20 * time.Second}.run(t, check, old)
+
+	g := NewWithT(t)
+	g.Expect(result.Differences).To(BeEmpty())
+	g.Expect(kept.Cases).To(BeEmpty())
+}
