@@ -38,7 +38,7 @@ type agedEvent struct {
 func (s *Sweep) oldDataScenarios() []engine.Scenario[*fixtures.Target] {
 	return []engine.Scenario[*fixtures.Target]{
 		{
-			ID: OldDataScenario, Class: engine.Shared, Duration: 305 * time.Second, Waiting: s.timeLimit(),
+			ID: OldDataScenario, Class: engine.Shared, Needs: engine.NeedsTime, Duration: 305 * time.Second, Waiting: s.timeLimit(),
 			Description: "Items and their twins are edited, emptied or abandoned, and read through all routes while they age.",
 			Run: func(ctx context.Context, target *fixtures.Target, rec *engine.Recorder) error {
 				s.newOldRun(target).recordAging(ctx, rec)
@@ -46,7 +46,8 @@ func (s *Sweep) oldDataScenarios() []engine.Scenario[*fixtures.Target] {
 			},
 		},
 		{
-			ID: RestartedDataScenario, Class: engine.Exclusive, Duration: 270 * time.Second, Waiting: s.timeLimit(),
+			ID: RestartedDataScenario, Class: engine.Exclusive, Needs: engine.NeedsTime, Server: &engine.Server{Name: "old-data"},
+			Duration: 270 * time.Second, Waiting: s.timeLimit(),
 			Description: "Items are stored before and after a snapshot of Raft, and read through all routes while the restarted server ages.",
 			Run: func(ctx context.Context, target *fixtures.Target, rec *engine.Recorder) error {
 				return s.newOldRun(target).recordAgingAfterRestart(ctx, rec)
