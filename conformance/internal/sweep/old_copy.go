@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
@@ -31,13 +32,13 @@ type oldCopy struct {
 	item    *oldItem
 	attempt *attempt
 	clients *oldClients
+	rec     *engine.Recorder
 	twins   []twin
 	reads   []oldRead
 
 	// stages has the results so far, and commands the steps.
 	stages   []stageResult
 	commands []string
-	requests int
 	// doubt says why the further answers prove no change. It is empty as a rule.
 	doubt string
 }
@@ -56,11 +57,11 @@ type origin struct {
 	period time.Duration
 }
 
-func (r *run) newOldCopy(ctx context.Context, item *oldItem) *oldCopy {
+func (r *run) newOldCopy(ctx context.Context, item *oldItem, rec *engine.Recorder) *oldCopy {
 	a := r.newAttempt(false)
 	a.variables["space"] = a.variables["id"]
 	a.skipsUndo = true // the server ends with the run
-	return &oldCopy{item: item, attempt: a, clients: newOldClients(ctx, a), twins: item.twins(), reads: r.readsOf(item)}
+	return &oldCopy{item: item, attempt: a, rec: rec, clients: newOldClients(ctx, a), twins: item.twins(), reads: r.readsOf(item)}
 }
 
 func (c *oldCopy) noteDoubt(format string, args ...any) {
@@ -146,15 +147,17 @@ func (c *oldCopy) send(ctx context.Context, route *description.Route, with descr
 		}
 	}
 
-	// The timelines are the evidence.
-	a.sent = nil
-	a.exchanges = nil
-	c.requests++
-
 	send := a.prepare(ctx, route, with, nil)
 	defer a.takeTurn()()
 	sent = time.Now()
 	return send(), sent
+}
+
+// countRequests records the load since its last call, and forgets those requests. The timelines are the evidence.
+func (c *oldCopy) countRequests() {
+	c.attempt.writeCount(c.rec)
+	c.attempt.sent = nil
+	c.attempt.exchanges = nil
 }
 
 // age goes through the stages. restart is nil unless the server has just restarted.
@@ -169,8 +172,9 @@ func (c *oldCopy) age(ctx context.Context, restart *origin) {
 		from.ended = time.Now()
 		c.limit("the steps", from.ended.Sub(from.began), longestSteps)
 
-		if restart != nil && i == 0 && len(stage.Steps) == 0 {
-			from = origin{restart.began, restart.ended, min(restart.period, from.period)}
+		// The cleaner of empty services counts from some moment of the restart.
+		if restart != nil && i == 0 && from.period == cleaningPeriod {
+			from = *restart
 		}
 
 		timelines := c.watch(ctx, stage, from)
@@ -198,6 +202,8 @@ func (c *oldCopy) watch(ctx context.Context, stage oldStage, from origin) []base
 				c.sample(ctx, read, from, &timelines[i])
 			}
 		}
+
+		c.countRequests()
 
 		took := time.Since(due)
 		stall = max(stall, took)

@@ -31,8 +31,7 @@ const (
 
 // agedEvent is a copy of an item in the log. The event has the name of the check.
 type agedEvent struct {
-	Requests int    `json:"requests"`
-	Doubt    string `json:"doubt,omitempty"`
+	Doubt string `json:"doubt,omitempty"`
 }
 
 func (s *Sweep) oldDataScenarios() []engine.Scenario[*fixtures.Target] {
@@ -66,7 +65,7 @@ func (s *Sweep) newOldRun(target *fixtures.Target) *run {
 }
 
 // oldGroups returns the copies for the planned checks of a scenario. The suffix follows the names of the items.
-func (r *run) oldGroups(ctx context.Context, scenario, suffix string) (groups []oldGroup) {
+func (r *run) oldGroups(ctx context.Context, rec *engine.Recorder, scenario, suffix string) (groups []oldGroup) {
 	for _, item := range oldItems() {
 		if item.scenario != scenario || !r.planned[item.check()] || r.lacksFeatureOf(r.asCase(item)) {
 			continue
@@ -74,7 +73,7 @@ func (r *run) oldGroups(ctx context.Context, scenario, suffix string) (groups []
 
 		g := oldGroup{item: item, name: item.Name + suffix}
 		for range oldCopies {
-			g.copies = append(g.copies, r.newOldCopy(ctx, item))
+			g.copies = append(g.copies, r.newOldCopy(ctx, item, rec))
 		}
 		groups = append(groups, g)
 	}
@@ -97,7 +96,7 @@ func forEachCopy(ctx context.Context, groups []oldGroup, do func(*oldCopy)) {
 }
 
 func (r *run) recordAging(ctx context.Context, rec *engine.Recorder) {
-	groups := r.oldGroups(ctx, OldDataScenario, "")
+	groups := r.oldGroups(ctx, rec, OldDataScenario, "")
 	defer r.closeGroups(groups)
 
 	// Connections need the longest time, and no data. The other items begin together, when the server has done most of its work.
@@ -137,7 +136,7 @@ func (r *run) recordGroups(ctx context.Context, groups []oldGroup, rec *engine.R
 	for _, g := range groups {
 		g.keep(r.Answers)
 		for _, c := range g.copies {
-			rec.Fact(g.item.check(), agedEvent{Requests: c.requests, Doubt: c.doubt})
+			rec.Fact(g.item.check(), agedEvent{Doubt: c.doubt})
 		}
 	}
 

@@ -100,11 +100,11 @@ running:
   - name: silent-connection
     period: 10s
     with: *connected
-    given: [*keeper, register.grpc, subscribe]
+    given: [register.grpc, subscribe]
     watched: [get-instance]
     repeats: *keep
     stages:
-      - &silent {name: silent, after: 120s, steps: [fall-silent], lasts: 130s} # earlier, it would delay the scenario connection.silent
+      - {name: silent, after: 120s, steps: [*keeper, fall-silent], lasts: 130s} # earlier, it would delay the scenario connection.silent
   - name: batch
     period: 5s
     with: clientId={connectionId} port=12
@@ -171,7 +171,7 @@ running:
     given: [*old, listen]
     watched: [get-config]
     stages:
-      - *silent
+      - {name: silent, after: 120s, steps: [fall-silent], lasts: 130s}
   - name: long-polls
     area: config
     period: 5s

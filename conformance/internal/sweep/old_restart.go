@@ -25,8 +25,12 @@ const (
 
 // recordAgingAfterRestart stores the items of naming twice, because Nacos loads a snapshot with other code than the log after it.
 func (r *run) recordAgingAfterRestart(ctx context.Context, rec *engine.Recorder) error {
-	inSnapshot := r.oldGroups(ctx, RestartedDataScenario, " before a snapshot")
-	inLog := r.oldGroups(ctx, RestartedDataScenario, " after a snapshot")
+	if r.target.Restart == nil {
+		return engine.NotApplicable("the check restarts the server: use --dist or --process")
+	}
+
+	inSnapshot := r.oldGroups(ctx, rec, RestartedDataScenario, " before a snapshot")
+	inLog := r.oldGroups(ctx, rec, RestartedDataScenario, " after a snapshot")
 	defer r.closeGroups(slices.Concat(inSnapshot, inLog))
 
 	inLog = slices.DeleteFunc(inLog, func(g oldGroup) bool { return g.item.Area != description.NamingArea })
