@@ -47,7 +47,7 @@ func (g oldGroup) keep(answers *baseline.File) {
 func (g oldGroup) compareStage(file *baseline.File, stage int, result *reports.BaselineComparison) {
 	steps := g.item.checksum()
 	byCopy := make([][]reports.Difference, len(g.copies))
-	unlike := 0
+	var unlike, unlikeWatched int
 
 	for i, read := range g.reads() {
 		id := g.caseID(stage, i)
@@ -67,10 +67,12 @@ func (g oldGroup) compareStage(file *baseline.File, stage int, result *reports.B
 			}
 		}
 
-		// The last answer to a rare read can be older than the last change. Such a case says nothing.
-		if isAlike {
+		switch {
+		case isAlike:
 			result.Compared++
-		} else if read.isWatched() {
+		case read.isWatched():
+			unlikeWatched++
+		default:
 			unlike++
 		}
 	}
@@ -78,9 +80,9 @@ func (g oldGroup) compareStage(file *baseline.File, stage int, result *reports.B
 	confirmed := withCommonCause(byCopy)
 	result.Differences = append(result.Differences, confirmed...)
 	if len(confirmed) > 0 {
-		result.Compared += unlike
+		result.Compared += unlike + unlikeWatched
 	} else {
-		result.Undecided += unlike
+		result.Undecided += unlikeWatched // the other reads are too rare to doubt a check, and count as not compared
 	}
 }
 
