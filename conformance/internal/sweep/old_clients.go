@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"math/rand/v2"
+	"net"
 	"net/http"
 	"net/netip"
 	"slices"
@@ -193,7 +195,7 @@ func (c *oldClients) holdPoll(t twin) error {
 func (c *oldClients) choosePorts() error {
 	a := c.attempt
 	for _, side := range []string{alikeSide, otherSide} {
-		l, err := a.target.Listen(netip.AddrPortFrom(netip.MustParseAddr(a.variables["address"]), 0))
+		l, err := c.listenOnAnyPort()
 		if err != nil {
 			return err
 		}
@@ -203,6 +205,20 @@ func (c *oldClients) choosePorts() error {
 		a.variables["endpoint_"+side] = fmt.Sprint(c.ports[side].Port())
 	}
 	return nil
+}
+
+// listenOnAnyPort avoids the ports that the system gives to other programs, because the port must stay free while it is closed.
+func (c *oldClients) listenOnAnyPort() (l net.Listener, err error) {
+	const first, count, tries = 30000, 2700, 10
+	host := netip.MustParseAddr(c.attempt.variables["address"])
+
+	for range tries {
+		l, err = c.attempt.target.Listen(netip.AddrPortFrom(host, uint16(first+rand.N(count))))
+		if err == nil {
+			break
+		}
+	}
+	return l, err
 }
 
 // withoutPorts replaces the chosen ports in properties such as defaultCheckPort and defCkport.
