@@ -104,7 +104,7 @@ func All() []Mutant {
 // Find returns the mutant with the id. For an unknown id, the error suggests similar ones.
 func Find(id string) (Mutant, error) {
 	var ids []string
-	for _, m := range All() {
+	for _, m := range append(All(), OfJobs()...) {
 		if m.ID == id {
 			return m, nil
 		}

@@ -17,15 +17,12 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/mutants"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
-	"github.com/nacos-tck/nacos-tck/refserver"
-	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // agingServer is a reference server on which an item ages.
 type agingServer struct {
-	line   string
-	change func(*behaviour.Behaviour)
+	line, mutant string
 	// uptime is its age at the start of the scenario, and latency the longest time of a request.
 	uptime, latency time.Duration
 }
@@ -43,15 +40,13 @@ func (server agingServer) run(t *testing.T, check string, old *baseline.File) (_
 		}
 	}
 
-	b, _ := behaviour.ForLine(behaviour.Line(server.line))
-	if server.change != nil {
-		server.change(&b)
-	}
-
 	synctest.Test(t, func(t *testing.T) {
-		options := []refserver.Option{refserver.WithBehaviour(b), refserver.WithDataDir(t.TempDir())}
-		source := must(embedded.StartInMemory(embedded.Options{Line: server.line, Options: options}))
+		source := must(embedded.StartInMemory(embedded.Options{Line: server.line, Mutant: server.mutant}))
 		defer source.Close()
+
+		target, stop, err := source.StartWithStorage(t.Context())
+		NewWithT(t).Expect(err).To(Succeed())
+		defer stop()
 		time.Sleep(server.uptime)
 
 		rec := engine.NewRecorder("", time.Now(), func(e reports.Event) {
@@ -63,7 +58,7 @@ func (server agingServer) run(t *testing.T, check string, old *baseline.File) (_
 		})
 		for _, scenario := range s.oldDataScenarios() {
 			if strings.Contains(check, scenario.ID+".") {
-				NewWithT(t).Expect(scenario.Run(t.Context(), source.Target(), rec)).To(Succeed())
+				NewWithT(t).Expect(scenario.Run(t.Context(), target, rec)).To(Succeed())
 			}
 		}
 	})
@@ -103,7 +98,7 @@ func TestEachDefectOfABackgroundJobFailsABaseline(t *testing.T) {
 				baselines[check], _ = server.run(t, check, nil)
 			}
 
-			server.change = m.Change
+			server.mutant = m.ID
 			_, result := server.run(t, check, baselines[check])
 			NewWithT(t).Expect(result.Differences).To(ContainElement(HaveField("Kind", reports.ChangedBehaviour)))
 		})
