@@ -122,6 +122,12 @@ func TestWhichEntriesCount(t *testing.T) {
 	}
 }
 
+func TestAFurtherServerHasItsListsInTheOrderOfNames(t *testing.T) {
+	const body = `[{"delay":1,"name":"b"},{"delay":2,"name":"a"}]`
+	answer, _ := Reader{Names: names, HasOtherSettings: true}.Read(api.Answer{Status: 200, Body: body}, nil)
+	NewWithT(t).Expect(string(answer.Body)).To(MatchJSON(`[{"delay":2,"name":"a"},{"delay":1,"name":"b"}]`))
+}
+
 func TestACachedTokenKeepsItsLifetime(t *testing.T) {
 	answer, _ := Reader{Names: names, HasOtherSettings: true}.Read(api.Answer{Status: 200, Body: `{"tokenTtl":7181}`}, nil)
 	NewWithT(t).Expect(string(answer.Body)).To(MatchJSON(`{"tokenTtl":7200}`))

@@ -251,6 +251,10 @@ func (m *masker) list(path string, list []any) []any {
 	if m.reader.IsAboutServer || m.reader.HasOtherSettings {
 		slices.SortFunc(masked, func(a, b any) int { return strings.Compare(string(encode(a)), string(encode(b))) })
 	}
+	if m.reader.HasOtherSettings { // a value that varies must not change the order of names
+		slices.SortStableFunc(masked, func(a, b any) int { return strings.Compare(compare.Identify(a), compare.Identify(b)) })
+	}
+
 	if hasOthers && !m.reader.ShowsOthers && !m.reader.IsAboutServer {
 		masked = append(masked, ofOthers)
 	}
