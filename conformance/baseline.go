@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
@@ -75,18 +76,48 @@ func (b *Baseline) complete(log *reports.Log) {
 	}
 }
 
-// CheckSelection returns an error with the remedy if the baseline was made with another selection.
+// CheckSelection returns an error with the remedy if the baseline was made with another selection. Only Select may be narrower.
 func (b *Baseline) CheckSelection(s reports.Selection) error {
 	was, is := flagsOf(b.file.Selection), flagsOf(s)
-	if was == is {
+	widened := s
+	widened.Select = b.file.Selection.Select
+	if was == is || (was == flagsOf(widened) && b.covers(s.Select)) {
 		return nil
 	}
 
-	remedy := "use the same flags, or make a new baseline"
+	remedy := "use the same flags, of which only --select may be narrower, or make a new baseline"
 	if s.Destructive != b.file.Selection.Destructive {
 		remedy += "; a server that nacos-tck starts always has --destructive"
 	}
 	return fmt.Errorf("expected the selection of the baseline (%s), found another one (%s): %s", was, is, remedy)
+}
+
+// Tiers returns the tiers that the run of the baseline has selected. No tiers stand for all.
+func (b *Baseline) Tiers() []string { return slices.Clone(b.file.Selection.Tiers) }
+
+// covers reports whether the ids that the baseline has selected stand for all checks that other ids stand for.
+func (b *Baseline) covers(ids []string) bool {
+	if len(b.file.Selection.Select) == 0 {
+		return true
+	}
+
+	before, now := b.selectedBy(b.file.Selection.Select), b.selectedBy(ids)
+	return len(now) > 0 && !slices.ContainsFunc(now, func(check string) bool { return !slices.Contains(before, check) })
+}
+
+// selectedBy returns no checks if an id is unknown.
+func (b *Baseline) selectedBy(ids []string) (checks []string) {
+	plan, err := Plan(Options{Options: engine.Options{Select: ids}, Source: fixtures.NewRemote(&fixtures.Target{Line: b.file.Line}), Sweep: true})
+	if err != nil {
+		return nil
+	}
+
+	for _, c := range plan.Record().Checks {
+		if c.NotRun != engine.NotSelected {
+			checks = append(checks, c.ID)
+		}
+	}
+	return checks
 }
 
 // flagsOf returns the same text for all ways to write a selection.
@@ -140,10 +171,13 @@ func (b *Baseline) TestAsBaseline(target *fixtures.Target) {
 }
 
 // record returns what the log of a run keeps of its baseline.
-func (b *Baseline) record(accepted []reports.Acceptance) *reports.Baseline {
+func (b *Baseline) record(o Options) *reports.Baseline {
 	f := b.file
+	isNarrowed := len(o.Select) > 0 && flagsOf(reports.Selection{Select: o.Select}) != flagsOf(reports.Selection{Select: f.Selection.Select})
 	return &reports.Baseline{
-		Run:      reports.BaselineRun{Target: f.Target, Start: f.Start, Cases: len(f.Cases)},
-		Verdicts: f.Verdicts, Symptoms: f.Symptoms, Accepted: accepted,
+		Run: reports.BaselineRun{
+			Target: f.Target, Start: f.Start, Cases: len(f.Cases), ToolVersion: f.Tool.Version, Expectations: o.AcceptedFile, IsNarrowed: isNarrowed,
+		},
+		Verdicts: f.Verdicts, Symptoms: f.Symptoms, Accepted: o.Accepted,
 	}
 }

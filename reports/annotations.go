@@ -12,24 +12,46 @@ import (
 const mostAnnotations = 10
 
 // WriteAnnotations writes the most important problems as workflow commands: printed in a job of GitHub Actions, they become
-// annotations of the commit.
+// annotations of the commit. A run with a baseline has a command for each change, so that the log of the job has them all.
 func WriteAnnotations(w io.Writer, run *Run) error {
+	const longest = 500
 	var b strings.Builder
-	for i, p := range run.Problems() {
-		if i == mostAnnotations {
+	for _, e := range run.changes() {
+		if e.impact == noImpact {
 			break
 		}
-		command, first := "error", p.Checks[0]
-		if !failed(first.Verdict) {
-			command = "warning"
+
+		lines := []string{plaintext.Cut(e.Title, longest), plaintext.Cut(e.Case(), longest) + ": " + e.Proof(longest), e.Again(run)}
+		if e.Fails() {
+			lines = append(lines, "To accept it, add "+run.acceptFlag()+" to the command of the run.")
 		}
-		title := fmt.Sprintf("%s: %s %s", p.extent(), first.Level, strings.ToLower(findingWord(first)))
-		text := fmt.Sprintf("%s\n%s\n%s", plaintext.Cut(p.Title, 500), plaintext.Cut(first.proof(), 500), runAgain(run, first))
-		text = strings.TrimSuffix(text, "\n")
-		fmt.Fprintf(&b, "::%s title=%s::%s\n", command, annotationProperty.Replace(plaintext.Line(title)), annotationText.Replace(plaintext.Escape(text)))
+		b.WriteString(annotation(e.Fails(), fmt.Sprintf("%d. %s (%s)", e.Number, impactTitles[e.impact], e.Extent()), lines...))
+	}
+
+	for i, p := range run.Problems() {
+		if i == mostAnnotations || run.Baseline != nil {
+			break
+		}
+
+		first := p.Checks[0]
+		title := fmt.Sprintf("%s: %s %s%s", p.extent(), first.Level, strings.ToLower(findingWord(first)), first.codeSuffix())
+		b.WriteString(annotation(failed(first.Verdict), title, plaintext.Cut(p.Title, longest), plaintext.Cut(first.proof(), longest), runAgain(run, first)))
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+func annotation(isError bool, title string, lines ...string) string {
+	command := "warning"
+	if isError {
+		command = "error"
+	}
+
+	for i := range lines {
+		lines[i] = plaintext.Line(lines[i])
+	}
+	text := strings.TrimSuffix(strings.Join(lines, "\n"), "\n")
+	return fmt.Sprintf("::%s title=%s::%s\n", command, annotationProperty.Replace(plaintext.Line(title)), annotationText.Replace(text))
 }
 
 var (

@@ -28,7 +28,7 @@ func Assemble(log *Log) *Run {
 	addSteps(run, log)
 	run.Summary = summarize(run.Checks, h.Preparation+lasted(log))
 	run.Summary.Outcomes = run.total().outcomes()
-	run.Findings = findingsOf(run.Problems())
+	run.Findings = run.findings()
 	for _, late := range log.Lateness {
 		run.WorstLateness = max(run.WorstLateness, seconds(late.Worst))
 	}
@@ -222,6 +222,20 @@ func timelineResults(log *Log) []TimelineResult {
 		}
 	}
 	return timelines
+}
+
+// findings returns the list of changes in a run with a baseline, and else the problems.
+func (r *Run) findings() (findings []Finding) {
+	if r.Baseline == nil {
+		return findingsOf(r.Problems())
+	}
+
+	for _, e := range r.changes() {
+		if e.impact != noImpact {
+			findings = append(findings, e.finding())
+		}
+	}
+	return findings
 }
 
 func findingsOf(problems []Problem) []Finding {

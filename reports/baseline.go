@@ -13,6 +13,12 @@ type BaselineRun struct {
 	Start  time.Time `json:"start"`
 	// Cases is the number of cases whose whole answers it has.
 	Cases int `json:"cases"`
+	// ToolVersion is the release of nacos-tck that has made the baseline.
+	ToolVersion string `json:"toolVersion,omitempty"`
+	// Expectations is the file with the accepted changes, if the run has one.
+	Expectations string `json:"expectations,omitempty"`
+	// IsNarrowed is true if the run has selected only a part of the checks of the baseline.
+	IsNarrowed bool `json:"narrowed,omitempty"`
 }
 
 // Baseline is what the log of a run keeps of its baseline.
@@ -65,15 +71,20 @@ type Difference struct {
 	// Count is the number of intermittent errors, and Check a check that has met them. Other differences lack both.
 	Count int    `json:"count,omitempty"`
 	Check string `json:"check,omitempty"`
+	// IsLoss is true if those errors are lost writes.
+	IsLoss bool `json:"loss,omitempty"`
 	// IsEffect is true if a read after the request of the case differs.
 	IsEffect bool `json:"effect,omitempty"`
-	// Requests are that request and that read, as commands of curl or as payloads. Setup creates their data; only the first case of a check
-	// has it.
+	// Requests are that request and that read, as lines of a shell script, in which gRPC payloads are comments. Setup creates their data.
+	// Only the first of similar cases has it, and there HasSetup is true, also if the case needs no data.
+	HasSetup bool     `json:"hasSetup,omitempty"`
 	Setup    []string `json:"setup,omitempty"`
 	Requests []string `json:"requests,omitempty"`
 	// Before and After are the answers of the baseline and of this run.
 	Before string `json:"before,omitempty"`
 	After  string `json:"after,omitempty"`
+	// Answer is absent from differences without two answers, and from reports of release 0.6.0.
+	Answer *AnswerChange `json:"answer,omitempty"`
 	// Fails is true if the difference fails the run. Accepted is the reason of an expectation that accepts it.
 	Fails    bool   `json:"fails,omitempty"`
 	Accepted string `json:"accepted,omitempty"`
@@ -122,6 +133,7 @@ func (r *Run) compareWith(b *Baseline, expectations []Expectation) {
 	for i := range r.Checks {
 		c := &r.Checks[i]
 		before := b.Verdicts[c.ID]
+		c.Select = "--select " + c.ID // the command has the other flags, which must be those of the baseline
 		c.Expectation = b.standingOf(*c)
 		c.addDifferences(c.differenceOfVerdict(before, expectations))
 		if c.Baseline == nil {
@@ -141,7 +153,9 @@ func (r *Run) compareWith(b *Baseline, expectations []Expectation) {
 		c.failForDifferences()
 	}
 
-	unused := slices.DeleteFunc(slices.Clone(b.Accepted), func(a Acceptance) bool { return used[a] })
+	// In a narrowed run, an acceptance can be for a check that has not run.
+	unused := slices.DeleteFunc(slices.Clone(b.Accepted), func(a Acceptance) bool { return used[a] || b.Run.IsNarrowed })
+	markBlocked(r.Checks) // the statements count the findings
 	r.Statements = slices.Concat(r.Statements, r.baselineStatements(b), b.withoutSymptoms(), b.withoutValues(), unusedStatement(unused))
 }
 
@@ -218,17 +232,24 @@ func (c CheckResult) firstFailing() Difference {
 func (r *Run) baselineStatements(b *Baseline) []Statement {
 	var sum BaselineComparison
 	var checks []string
+	var newChecks, goneChecks int
 	for _, c := range r.Checks {
 		if c.Baseline != nil {
 			sum.Compared += c.Baseline.Compared
+			sum.Undecided += c.Baseline.Undecided
 			sum.NotInBaseline += c.Baseline.NotInBaseline
 		}
 
 		before := b.Verdicts[c.ID]
+		hasCases := c.Baseline != nil && c.Baseline.Compared+c.Baseline.Undecided > 0
 		switch {
 		case c.Expectation.Excuse == ExcuseNoResultInBaseline:
+			newChecks++
 			checks = append(checks, fmt.Sprintf("%s is %s, and %s: %s", c.ID, c.Verdict, noResultInBaseline, c.found()))
-		case before != "" && c.Verdict == NotRun && r.Stop == nil:
+		case before == "" && groupOf(c) != "" && !hasCases:
+			newChecks++
+		case before != "" && c.Verdict == NotRun && r.Stop == nil && !(b.Run.IsNarrowed && c.isUnselected()):
+			goneChecks++
 			checks = append(checks, fmt.Sprintf("%s has not run now: %s", c.ID, c.Reason))
 		}
 	}
@@ -236,24 +257,34 @@ func (r *Run) baselineStatements(b *Baseline) []Statement {
 	all := []Statement{{
 		Topic: "baseline", Kind: StatementSummary,
 		Text: fmt.Sprintf("Compared with the baseline %s of %s UTC, in %s: %s.", b.Run.Target.title(), b.Run.Start.UTC().Format("2006-01-02 15:04"),
-			number(sum.Compared, "case"), r.countDifferences()),
+			number(sum.Compared, "case"), r.countChanges()),
 	}}
 
 	var parts []string
-	if missing := b.Run.Cases - sum.Compared; missing > 0 {
-		parts = append(parts, number(missing, "case")+" of the baseline without an answer now")
-	}
-	if sum.NotInBaseline > 0 {
-		parts = append(parts, number(sum.NotInBaseline, "case")+" without an answer in the baseline")
-	}
-	if len(checks) > 0 {
-		parts = append(parts, number(len(checks), "check"))
+	add := func(count int, thing, rest string) {
+		if count > 0 {
+			parts = append(parts, number(count, thing)+rest)
+		}
 	}
 
+	missing := b.Run.Cases - sum.Compared
+	if b.Run.IsNarrowed {
+		missing = sum.Undecided
+		parts = append(parts, "the rest of the baseline, which --select leaves out")
+	}
+	add(sum.NotInBaseline, "new case", "")
+	add(newChecks, "new check", "")
+	add(missing, "case", " of the baseline without an answer now")
+	add(goneChecks, "check", " of the baseline without a result now")
 	if len(parts) == 0 {
 		return all
 	}
-	return append(all, Statement{Topic: "not-compared", Kind: StatementSummary, Text: "Not compared: " + joinWithAnd(parts) + ".", Details: checks})
+
+	text := "Not compared: " + joinWithAnd(parts) + "."
+	if version := b.Run.ToolVersion; sum.NotInBaseline+newChecks > 0 && version != "" && version != r.Tool.Version {
+		text += " The baseline is from nacos-tck " + version + ": to compare everything, test the last good build again with --out."
+	}
+	return append(all, Statement{Topic: "not-compared", Kind: StatementSummary, Text: text, Details: checks})
 }
 
 // withoutValues returns the warning about accepted changes that lack their values, or none.
@@ -263,8 +294,8 @@ func (b *Baseline) withoutValues() []Statement {
 		return nil
 	}
 
-	text := fmt.Sprintf("The expectations accept any value for %s, also a wrong one. To renew them with the values of this build, repeat the run: "+
-		"nacos-tck conformance --baseline DIRECTORY --expectations FILE --write-expectations FILE", number(len(broad), "difference"))
+	text := fmt.Sprintf("The accepted changes allow any value for %s, also a wrong one. To renew them with the values of this build, repeat the run: "+
+		"nacos-tck conformance --baseline DIRECTORY --expectations FILE --write-expectations FILE", number(len(broad), "case"))
 	return []Statement{{Topic: TopicBroadExcuses, Kind: StatementWarning, Text: text}}
 }
 
@@ -275,8 +306,8 @@ func unusedStatement(unused []Acceptance) []Statement {
 
 	s := Statement{
 		Topic: "unused-acceptances", Kind: StatementWarning,
-		Text: fmt.Sprintf("The expectations accept %s that the run does not have. Remove them, because they could hide a later change.",
-			number(len(unused), "difference")),
+		Text: fmt.Sprintf("The expectations file has %s that the run does not have. Remove them, because they could hide a later change.",
+			number(len(unused), "accepted change")),
 	}
 	for _, a := range unused {
 		s.Details = append(s.Details, strings.TrimSuffix(a.Case+": "+a.Cause+": "+a.Value, ": "))

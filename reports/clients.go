@@ -20,6 +20,8 @@ var clientKinds = []struct {
 // anyTransport is the label of checks of what the server does for all clients alike, such as health checks.
 const anyTransport = "transport:http"
 
+const topicClients = "clients"
+
 // clientStatements says how many of the requirements that each kind of client depends on are met. A run of some areas or labels has
 // no such statement, because its numbers would look like those of the whole.
 func clientStatements(r *Run) []Statement {
@@ -41,7 +43,7 @@ func clientStatements(r *Run) []Statement {
 	if len(parts) == 0 {
 		return nil
 	}
-	return []Statement{{Topic: "clients", Kind: StatementSummary, Text: strings.Join(parts, "; ") + "."}}
+	return []Statement{{Topic: topicClients, Kind: StatementSummary, Text: strings.Join(parts, "; ") + "."}}
 }
 
 // coreChecks returns the checks of tier core with a label that apply to the server and were selected.

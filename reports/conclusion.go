@@ -25,12 +25,14 @@ func (r *Run) counts() string {
 	total := r.total()
 	parts := []string{fmt.Sprintf("%d of %s passed", total.Counts[passed], number(total.Checks, "check"))}
 	for _, g := range total.groups() {
-		if g != passed {
+		if g == knownFailure {
+			parts = append(parts, number(total.Counts[g], "known failure"))
+		} else if g != passed {
 			parts = append(parts, fmt.Sprintf("%d %s", total.Counts[g], g))
 		}
 	}
 	if outdated := r.Summary.Expectations[Stale]; outdated > 0 {
-		return strings.Join(parts, ", ") + "; " + number(outdated, "outdated expectation")
+		return strings.Join(parts, ", ") + "; " + number(outdated, "outdated known failure")
 	}
 	return strings.Join(parts, ", ")
 }
@@ -52,7 +54,7 @@ func (r *Run) doubts() []string {
 		}
 	}
 	for _, pattern := range r.Unmatched {
-		doubts = append(doubts, fmt.Sprintf("expectation %q matches no check: correct or remove it", pattern))
+		doubts = append(doubts, fmt.Sprintf("known failure %q matches no check: correct or remove it", pattern))
 	}
 	if r.Stop != nil {
 		doubts = append(doubts, "not complete: "+r.Stop.Reason)

@@ -40,9 +40,17 @@ func WriteConsole(w io.Writer, run *Run, o ConsoleOptions) error {
 	c := &console{run: run, ConsoleOptions: o}
 	problems := run.Problems()
 	c.heading()
-	if c.isShort(problems) {
+	isShort := c.isShort(problems)
+	if run.Baseline != nil {
+		problems = nil // the list of changes has them
+	}
+
+	switch {
+	case isShort:
 		c.passed()
-	} else {
+	case run.Baseline != nil && !o.Verbose:
+		c.gate()
+	default:
 		c.whole(problems)
 	}
 	c.ending(problems)
@@ -61,11 +69,11 @@ func (c *console) whole(problems []Problem) {
 		c.headlines(problems)
 	}
 	c.overviews()
+	c.changes()
 	c.areas()
-	c.differences()
 	c.details(problems)
 	c.knownDefects()
-	c.section("Known failures, as expected:", c.knownFailures())
+	c.section("Known failures:", c.knownFailures())
 	if c.Verbose {
 		c.section("Not tested:", c.notTested())
 		c.legend()

@@ -22,7 +22,7 @@ func (c *console) passed() {
 		c.shortWarning(s)
 	}
 	c.line("")
-	c.differences()
+	c.changes()
 
 	for _, text := range c.run.shortNotes() {
 		c.wrapped(text, 0)

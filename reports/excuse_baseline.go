@@ -68,7 +68,7 @@ func (b *Baseline) withoutSymptoms() []Statement {
 		return nil
 	}
 
-	text := fmt.Sprintf("The baseline is from nacos-tck 0.6.0, and excuses any failure of %s, also a worse one. "+
+	text := fmt.Sprintf("The baseline is from nacos-tck 0.6.0, so any failure of %s counts as a known failure, also a worse one. "+
 		"To renew it, test the last good build again: nacos-tck conformance --out DIRECTORY", number(checks, "failed check"))
 	return []Statement{{Topic: TopicBroadExcuses, Kind: StatementWarning, Text: text}}
 }

@@ -165,7 +165,7 @@ func renewals(expectations []Expectation) (all []Statement) {
 		}
 
 		seen[e.Renewal] = true
-		text := "Some known failures are from nacos-tck 0.6.0 or earlier, and also excuse worse failures of their checks. " + e.Renewal
+		text := "Some known failures are from nacos-tck 0.6.0 or earlier, and also cover worse failures of their checks. " + e.Renewal
 		all = append(all, Statement{Topic: TopicBroadExcuses, Kind: StatementWarning, Text: text})
 	}
 	return all

@@ -45,11 +45,8 @@ func (c *console) headline(at int, p Problem) {
 
 // details explains the most important problems.
 func (c *console) details(problems []Problem) {
-	explained := 0
 	for i, p := range problems {
-		// The list of differences explains the changes since a baseline.
-		if p.Checks[0].Code != Changed && (c.Verbose || explained < mostExplained) {
-			explained++
+		if c.Verbose || i < mostExplained {
 			c.headline(i+1, p)
 			c.explain(p)
 		}
@@ -80,6 +77,9 @@ func (c *console) explain(p Problem) {
 	for _, line := range evidence(check, width-indent) {
 		c.line("  %-*s%s", indent-2, label, line)
 		label = ""
+	}
+	if codes := check.codes(); codes != "" {
+		c.field("code", codes)
 	}
 	own, blocked := p.split()
 	c.list("checks", idsOf(own), mostIDs)
@@ -113,10 +113,29 @@ func (c *console) list(label string, items []string, most int) {
 
 // runAgain returns the command that repeats the check, always on one line. It is empty for a real upgrade.
 func runAgain(run *Run, check CheckResult) string {
-	if run.isRealUpgrade() || check.Code == Changed { // a run with another selection cannot use the baseline
+	if run.isRealUpgrade() {
 		return ""
 	}
 	return plaintext.Line(strings.TrimSpace(run.Command + " " + check.Select + " " + run.CommandEnd))
+}
+
+// codes returns the reason codes of the check and of its symptoms, by which an expectations file can name a known failure.
+func (c CheckResult) codes() string {
+	all := []string{c.Code}
+	for _, s := range c.Symptoms {
+		if !slices.Contains(all, s.narrowestCode()) {
+			all = append(all, s.narrowestCode())
+		}
+	}
+	return strings.Join(all, ", ")
+}
+
+// codeSuffix returns the codes for the end of a list, and "" for a check without a code.
+func (c CheckResult) codeSuffix() string {
+	if c.Code == "" {
+		return ""
+	}
+	return ", code " + c.codes()
 }
 
 // findingWord is the outcome of a problem with this first check. What blocks checks is a failure of the server.
@@ -147,7 +166,7 @@ func outcomeColor(check CheckResult) Verdict {
 
 func actualText(check CheckResult) string {
 	if check.Expectation.Status == Stale {
-		return fmt.Sprintf("%s, although the expectations say that it fails: remove the expectation", check.Verdict)
+		return fmt.Sprintf("%s, although it is listed as a known failure: remove it from the expectations file", check.Verdict)
 	}
 	if check.Expectation.NewSymptoms != "" {
 		return check.Reason + "\nThe known failure of this check does not cover: " + check.Expectation.NewSymptoms

@@ -26,6 +26,7 @@ var (
 		"found": actualText, "known": expectationReason,
 		"drawings": drawingsOf, "legend": (*Overview).legend, "quietLanes": (*Overview).quietLanes,
 		"groups": tally.groups, "shown": tally.shown, "extent": Problem.extent,
+		"codeSuffix": CheckResult.codeSuffix, "needsOverview": needsOverview, "afterAccepting": func() string { return afterAccepting },
 		"firstLine": CheckResult.proof, "capitalize": capitalize, "testClientsNote": func() string { return testClientsNote },
 	}).Parse(reportTemplate))
 )
@@ -42,10 +43,11 @@ type reportPage struct {
 	Runbook *Statement
 	// Worst are the problems of the first screen, More the others.
 	Worst, More []Problem
-	// Causes are the differences from a baseline.
-	Causes  []differenceGroup
-	Tallies []tally
-	Total   tally
+	// Changes and Harmless are the list of a run with a baseline.
+	Changes  []part
+	Harmless []entry
+	Tallies  []tally
+	Total    tally
 	// Overviews are the timelines that have one, those with a violation first.
 	Overviews []TimelineResult
 	Areas     []section
@@ -57,6 +59,7 @@ type reportPage struct {
 func WriteHTML(w io.Writer, run *Run) error {
 	const mostOpen = 5
 	problems := run.Problems()
+	changes, harmless := partsOf(run.changes())
 	worst := min(mostOpen, len(problems))
 	return page.Page{
 		Title:   run.title(strings.TrimSpace) + ": " + run.Conclusion(),
@@ -66,7 +69,7 @@ func WriteHTML(w io.Writer, run *Run) error {
 			KnownDefects: run.knownDefects(), Summaries: run.statements(StatementSummary), Warnings: run.statements(StatementWarning),
 			Worst: problems[:worst], More: problems[worst:], Tallies: run.tallies(), Total: run.total(),
 			Overviews: run.overviews(), Areas: run.sections(), Occurring: run.occurring(), Facts: run.facts(), Runbook: run.runbook(),
-			Cover: run.cover(problems), Causes: run.differenceGroups(),
+			Cover: run.cover(problems), Changes: changes, Harmless: harmless,
 		},
 	}.Write(w)
 }

@@ -3,7 +3,6 @@ package reports
 import (
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
@@ -15,18 +14,19 @@ const mostMarkdown = 60_000
 // WriteMarkdown writes a summary for a pull request or the page of a CI job. All texts of the run are code, so that none is a link,
 // HTML or the name of a user.
 func WriteMarkdown(w io.Writer, run *Run) error {
+	if run.Baseline != nil {
+		_, err := io.WriteString(w, gateMarkdown(run))
+		return err
+	}
+
 	var b strings.Builder
 	problems := run.Problems()
 	fmt.Fprintf(&b, "### %s: %s\n\n", run.title(plaintext.Code), run.Conclusion())
 	b.WriteString(statementsMarkdown(run.statements(StatementSummary)))
 	fmt.Fprintf(&b, "%s, on release line %s.\n\n", run.counts(), plaintext.Code(run.Line))
-	for _, doubt := range run.doubts() {
-		fmt.Fprintf(&b, "%s\n\n", plaintext.Code(doubt))
-	}
+	b.WriteString(paragraphs(run.doubts()))
 	b.WriteString(upgradeMarkdown(run))
 	b.WriteString(statementsMarkdown(run.statements(StatementWarning)))
-	b.WriteString(differencesMarkdown(run))
-	problems = slices.DeleteFunc(problems, func(p Problem) bool { return p.Checks[0].Code == Changed })
 	ending := areasMarkdown(run) + defectsMarkdown(run) + statementsMarkdown(run.statements(StatementNote))
 	if tool := run.Tool.Title(); tool != "" {
 		ending = strings.TrimRight(ending, "\n") + "\n\nTested with " + plaintext.Code(tool) + ".\n"
@@ -49,6 +49,10 @@ func WriteMarkdown(w io.Writer, run *Run) error {
 func statementsMarkdown(all []Statement) string {
 	var b strings.Builder
 	for _, s := range all {
+		if s.Topic == TopicSweep { // the page names the untested routes
+			s = Statement{Text: s.shortNote()}
+		}
+
 		fmt.Fprintf(&b, "%s\n", plaintext.Code(s.Text))
 		for _, detail := range s.attached() {
 			fmt.Fprintf(&b, "- %s\n", plaintext.Code(detail))
@@ -124,6 +128,9 @@ func problemMarkdown(run *Run, p Problem) string {
 		plaintext.Code(string(first.Level)), p.extent())
 	b.WriteString("   <details><summary>Details</summary>\n\n")
 	fmt.Fprintf(&b, "   Found: %s\n\n", plaintext.Code(plaintext.Cut(first.proof(), longest)))
+	if codes := first.codes(); codes != "" {
+		fmt.Fprintf(&b, "   Reason code: %s\n\n", plaintext.Code(codes))
+	}
 	own, blocked := p.split()
 	b.WriteString(listMarkdown("Includes", p.items()))
 	b.WriteString(listMarkdown("Checks", idsOf(own)))

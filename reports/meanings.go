@@ -43,7 +43,7 @@ var exitMeanings = map[int]string{
 	ExitExpected:     "all as expected, and at least one check ran",
 	ExitFailed:       "a check failed that was not expected to fail, or the clean-up failed",
 	ExitInconclusive: "nothing failed unexpectedly, but some checks could not be decided",
-	ExitStale:        "an expectation no longer holds, or matches no check",
+	ExitStale:        "a known failure is gone, or matches no check",
 	ExitUsage:        "wrong usage, or no check could run",
 	ExitTarget:       "the server cannot be reached, or stopped responding",
 	ExitDefect:       "internal error, or the results could not be written",

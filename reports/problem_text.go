@@ -14,7 +14,7 @@ var answerAndAdvice = regexp.MustCompile(`( \(|; ).*`)
 func (c CheckResult) title() string {
 	switch {
 	case c.Expectation.Status == Stale:
-		return "A known failure has gone: remove its expectation"
+		return "A known failure has gone: remove it from the file"
 	case c.Code == Changed:
 		return c.firstFailing().Cause
 	case c.Verdict == Fail, c.deviates():

@@ -93,7 +93,7 @@ func TestConsoleSaysWhatMakesARunDoubtful(t *testing.T) {
 	log.Stop = &reports.Stop{Cause: reports.CauseTargetLost, At: time.Second, Reason: "the target was lost"}
 	text := rendered(t, "console.txt", log)
 	g.Expect(text).To(ContainSubstring("self-check canary.calm: expected fail, found pass: nacos-tck has a defect"))
-	g.Expect(text).To(ContainSubstring(`expectation "heartbeat.gone" matches no check: correct or remove it`))
+	g.Expect(text).To(ContainSubstring(`known failure "heartbeat.gone" matches no check: correct or remove it`))
 	g.Expect(text).To(ContainSubstring("not complete: the target was lost"))
 
 	log.Results = nil
@@ -178,7 +178,7 @@ func TestConsoleGroupsFailures(t *testing.T) {
 // TestNumbersAddUp: the rows of the table add up to the one total, and with what was left out to all checks.
 func TestNumbersAddUp(t *testing.T) {
 	NewWithT(t).Expect(rendered(t, "summary.md", sample())).To(And(
-		ContainSubstring("2 of 8 checks passed, 1 failed, 2 not examined, 1 failed as expected, 1 inconclusive, 1 not evaluated"),
+		ContainSubstring("2 of 8 checks passed, 1 failed, 2 not examined, 1 known failure, 1 inconclusive, 1 not evaluated"),
 		ContainSubstring("| `heartbeat` | 6 | 2 | 1 |  | 1 | 1 | 1 |\n| `lifecycle` | 2 |  |  | 2 |  |  |  |\n| `total` | 8 | 2 | 1 | 2 | 1 | 1 | 1 |\n"),
 		ContainSubstring("Checks left out: 2 without --all, 1 declared as unsupported, 1 not applicable.")))
 }

@@ -94,7 +94,7 @@ type Outcomes struct {
 	NotEvaluated int `json:"notEvaluated"`
 }
 
-// Finding is one thing to repair. Those that concern the most checks come first.
+// Finding is one thing to repair. Those that concern the most checks come first, or with a baseline the worst.
 type Finding struct {
 	Title string `json:"title"`
 	// Items are what the title sums up: routes, or the violations of several requirements.

@@ -13,7 +13,7 @@ const (
 	failing       group = "failed"
 	blocked       group = "blocked"
 	notExamined   group = "not examined"
-	knownFailure  group = "failed as expected"
+	knownFailure  group = "known failures"
 	undecided     group = "inconclusive"
 	internalError group = "not evaluated"
 )

@@ -35,9 +35,9 @@ func TestAStoredBaselineGatesARun(t *testing.T) {
 	t.Parallel()
 	g := NewWithT(t)
 
-	same := run(t, withStoredSelection("--baseline", storedBaseline)...)
+	same := run(t, "conformance", "--baseline", storedBaseline, "--select", "naming.sweep.get-service.v1")
 	g.Expect(same.code).To(Equal(reports.ExitExpected), same.stdout)
-	g.Expect(same.stdout).To(ContainSubstring("Compared with the baseline"))
+	g.Expect(same.stdout).To(MatchRegexp(`(?s)Compared with the baseline.*--select leaves out`))
 
 	out := t.TempDir()
 	older := run(t, withStoredSelection("--baseline", storedBaseline, "--line", "1.4", "--out", out)...)

@@ -19,7 +19,7 @@ func TestClientFromRunToReports(t *testing.T) {
 	selected := []string{"client", "--select", "client.connection.persistent-by-ability"}
 	first := run(t, append(selected, "--out", out, "--write-expectations", known)...)
 	expectOutput(t, first, reports.ExitFailed, finding, "1 of 2 checks passed")
-	expectOutput(t, run(t, append(selected, "--expectations", known)...), reports.ExitExpected, "1 failed as expected")
+	expectOutput(t, run(t, append(selected, "--expectations", known)...), reports.ExitExpected, "1 known failure")
 	expectOutput(t, run(t, "report", "judge", "--verbose", out), reports.ExitFailed, finding, "the client meets the requirement")
 	expectOutput(t, run(t, "report", "merge", out), reports.ExitExpected, "nacos-sdk-go", "1 requirement that a client does not meet")
 }

@@ -24,7 +24,7 @@ func TestReleasedBaselineExcusesItsFailureAndAcceptedChanges(t *testing.T) {
 			return run(t, append(args, flags...)...)
 		}
 
-		expectOutput(t, gate(), reports.ExitExpected, "1 failed as expected")
+		expectOutput(t, gate(), reports.ExitExpected, "1 known failure")
 		expectOutput(t, gate("--line", "1.4"), reports.ExitFailed, "The status 400 became 500")
 		expectOutput(t, gate("--line", "1.4", "--expectations", filepath.Join(dir, "accepted.yaml")), reports.ExitExpected, "PASSED")
 	})

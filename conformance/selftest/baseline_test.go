@@ -135,7 +135,7 @@ func TestAChangeIsAcceptedCaseByCase(t *testing.T) {
 	g.Expect(reports.WriteConsole(&console, failing, reports.ConsoleOptions{})).To(Succeed())
 	g.Expect(reports.WriteMarkdown(&summary, failing)).To(Succeed())
 	for _, text := range []string{console.String(), summary.String()} {
-		g.Expect(text).To(MatchRegexp(`(?s)curl .*/v1/ns/service.*"protectThreshold":0\.125.*"protectThreshold":0\.1[,}]`))
+		g.Expect(text).To(MatchRegexp(`(?s)protectThreshold.*0\.125\W+0\.1\n.*--select ` + check))
 	}
 
 	file := filepath.Join(t.TempDir(), "known.yaml")

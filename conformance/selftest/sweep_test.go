@@ -58,7 +58,7 @@ func TestSweepNamesTheFailingCase(t *testing.T) {
 		log := recordSweep(t, source, "naming.sweep.update", "naming.sweep.get-instance")
 		run := reports.Assemble(log)
 		g.Expect(titlesOf(run)).To(ConsistOf("PUT /v1/ns/instance with weight=2.5 has another effect"))
-		g.Expect(conformance.NotTested(run)).To(ContainElement(HaveField("Text", HavePrefix("The sweep has tested 4 of the "))))
+		g.Expect(conformance.NotTested(run)).To(ContainElement(HaveField("Text", ContainSubstring("have tested 4 of the "))))
 
 		suites, err := conformance.SuitesOf(log)
 		g.Expect(err).To(Succeed())

@@ -26,10 +26,10 @@ again: nacos-tck conformance --target http://127.0.0.1:8848/nacos --select heart
 			<skipped message="fail: status 500 (known: answers 500 instead of 404 https://example.org/1)" type="wrong-status"><![CDATA[fail: status 500 (known: answers 500 instead of 404 https://example.org/1)]]></skipped>
 		</testcase>
 		<testcase name="heartbeat.cured.v1" classname="heartbeat.cured" time="4.581">
-			<failure message="pass, although the expectations say that it fails: remove the expectation" type="stale"><![CDATA[A known failure has gone: remove its expectation
+			<failure message="pass, although it is listed as a known failure: remove it from the expectations file" type="stale"><![CDATA[A known failure has gone: remove it from the file
 requires: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat.
 expected: unhealthy in (15 s, 20 s] after the last beat
-found: pass, although the expectations say that it fails: remove the expectation
+found: pass, although it is listed as a known failure: remove it from the expectations file
 again: nacos-tck conformance --target http://127.0.0.1:8848/nacos --select heartbeat.cured.v1
 ]]></failure>
 		</testcase>

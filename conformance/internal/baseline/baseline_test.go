@@ -254,6 +254,14 @@ func TestWhatIsNoBaselineIsRefusedWithTheRemedy(t *testing.T) {
 	g.Expect(f.Write(dir)).To(Succeed())
 	g.Expect(refusal()).To(Succeed())
 
+	_, err := Read(filepath.Dir(dir))
+	g.Expect(err).To(MatchError(ContainSubstring("further down")))
+
+	archive := filepath.Join(dir, "artifact")
+	g.Expect(os.WriteFile(archive, []byte("PK\x03\x04 and so on"), 0o600)).To(Succeed())
+	_, err = Read(archive)
+	g.Expect(err).To(MatchError(ContainSubstring("unpack it")))
+
 	info, err := os.Stat(Locate(dir))
 	g.Expect(err).To(Succeed())
 	g.Expect(os.Truncate(Locate(dir), info.Size()-1)).To(Succeed())

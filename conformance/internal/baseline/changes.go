@@ -37,6 +37,8 @@ type Change struct {
 
 	// hidesReads is true if the reads were not compared, because of this change.
 	hidesReads bool
+	// isBlocked is true if one of the servers has not created the data of the case.
+	isBlocked bool
 }
 
 // Detail returns the change with its values.
@@ -131,6 +133,7 @@ func (f *File) between(old, now Attempt) (all []Change) {
 // blocked returns the change of a case whose data only one of two servers has created.
 func blocked(old, now Attempt) Change {
 	c := Change{Kind: OfStatus, Before: old.Answer, After: now.Answer, Old: old.Answer.status(), New: now.Answer.status(), hidesReads: true}
+	c.isBlocked = true
 	if now.IsBlocked {
 		c.Cause = fmt.Sprintf("%s is now %s, so other cases get no data", now.Answer.operation(), now.Answer.Outcome)
 	} else {
@@ -184,6 +187,9 @@ func (f *File) isUnordered(a Answer, list string) bool {
 	return f.Unordered.has(a, list)
 }
 
+// outcomePath is the path of a change that neither the status nor a code shows.
+const outcomePath = "the outcome"
+
 func statusChange(old, now Answer, oldFacts, facts compare.Facts) (_ Change, differs bool) {
 	c := Change{Kind: OfStatus, Old: old.status(), New: now.status()}
 	subject := "status"
@@ -200,7 +206,7 @@ func statusChange(old, now Answer, oldFacts, facts compare.Facts) (_ Change, dif
 		c.New = facts[c.Path]
 	case old.Outcome != now.Outcome && old.Status < 400: // with an error status, the outcome follows from the wording
 		subject = "outcome"
-		c.Path = "the outcome"
+		c.Path = outcomePath
 		c.Old = string(old.Outcome)
 		c.New = string(now.Outcome)
 	default:

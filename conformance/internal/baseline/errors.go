@@ -145,7 +145,7 @@ func differenceOf(errors []Error) reports.Difference {
 	value := strings.Join(slices.Sorted(maps.Keys(kinds)), ", ")
 	return reports.Difference{
 		Case: first.Route, Route: first.Route, Kind: reports.ChangedBehaviour, Cause: first.cause(),
-		Value: value, Count: len(errors), Check: first.Check,
+		Value: value, Count: len(errors), Check: first.Check, IsLoss: first.Kind == LostWrite,
 		Detail: fmt.Sprintf("%d errors that the baseline does not have (%s), in: %s",
 			len(errors), value, plaintext.List(slices.Sorted(maps.Keys(places)), "; ", mostPlaces)),
 	}

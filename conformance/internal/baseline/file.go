@@ -10,11 +10,13 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -145,6 +147,8 @@ func Read(path string) (*File, error) {
 	case f.Format > format:
 		return nil, fmt.Errorf("expected a baseline of format %d, found format %d in %s: use nacos-tck %s or later, or %s",
 			format, f.Format, name, f.Tool.Version, remedy)
+	case err != nil && isArchive(name):
+		return nil, fmt.Errorf("expected the directory of an earlier run, found the archive %s: unpack it, and name the directory with %s", name, FileName)
 	case err != nil:
 		return nil, fmt.Errorf("expected the %s of a run, found another or a damaged file in %s (%w): %s", FileName, name, err, remedy)
 	}
@@ -173,9 +177,54 @@ func decode(from io.Reader, f *File) error {
 
 // missing explains why a path has no baseline.
 func missing(path string) error {
+	const mostNamed = 3
+	if found := below(path, FileName); len(found) > 0 {
+		return fmt.Errorf("expected %s directly in %s, found it further down: name %s", FileName, path, plaintext.List(found, " or ", mostNamed))
+	}
+
 	if _, err := os.Stat(filepath.Join(path, reports.LogFile)); err == nil {
 		return fmt.Errorf("expected %s in %s, found a run without such answers, which was not complete, was no conformance run, "+
 			"or is older than release 0.6.0: %s", FileName, path, remedy)
 	}
+
+	entries, _ := os.ReadDir(path) // the last error is also right for a path that cannot be read
+	for _, entry := range entries {
+		if name := filepath.Join(path, entry.Name()); isArchive(name) {
+			return fmt.Errorf("expected %s in %s, found the archive %s: unpack it if it has the earlier run, or else %s", FileName, path, name, remedy)
+		}
+	}
 	return fmt.Errorf("expected the directory of an earlier run, found no %s at %s: %s", FileName, path, remedy)
+}
+
+// below returns the nearest files with a name in the subdirectories of a directory.
+func below(dir, name string) (found []string) {
+	const deepest = 3
+	for depth := 1; depth <= deepest && len(found) == 0; depth++ {
+		found, _ = fs.Glob(os.DirFS(dir), strings.Repeat("*/", depth)+name) // the pattern is valid
+	}
+
+	for i := range found {
+		found[i] = filepath.Join(dir, found[i])
+	}
+	return found
+}
+
+// isArchive reports whether a regular file is a zip or tar archive. CI systems often give their downloads no extension.
+func isArchive(name string) bool {
+	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
+		return false
+	}
+	if strings.HasSuffix(name, ".tgz") || strings.Contains(filepath.Base(name)+".", ".tar.") {
+		return true
+	}
+
+	file, err := os.Open(name)
+	if err != nil {
+		return false
+	}
+	defer file.Close()
+
+	const zipSignature = "PK\x03\x04"
+	start, _ := io.ReadAll(io.LimitReader(file, int64(len(zipSignature))))
+	return string(start) == zipSignature
 }

@@ -1,11 +1,13 @@
 package sweep
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -68,10 +70,8 @@ func (col *collector) differences(c *testCase, earlier []reports.Difference) (al
 	decided := col.decisions[c]
 	for _, change := range decided.changes {
 		last := decided.proof[len(decided.proof)-1]
-		d := reports.Difference{
-			Case: c.id(), Route: c.route.Title(), Cause: change.Cause, Detail: change.Detail(), Kind: col.kindOf(c, change, last),
-			Before: change.Before.String(), After: change.After.String(), IsEffect: change.Answer > 0 && c.route.IsWrite(),
-		}
+		d := c.differenceOf(change)
+		d.Kind = col.kindOf(c, change, last)
 		hasCause := func(other reports.Difference) bool { return other.Cause == d.Cause && other.Kind == d.Kind }
 		if slices.ContainsFunc(all, hasCause) {
 			continue
@@ -88,12 +88,36 @@ func (col *collector) differences(c *testCase, earlier []reports.Difference) (al
 		if change.Answer > 0 {
 			d.Requests = append(d.Requests, reads[change.Answer-1])
 		}
-		if !slices.ContainsFunc(earlier, hasCause) {
+		if !slices.ContainsFunc(earlier, func(other reports.Difference) bool { return hasCause(other) && haveSameErrors(d, other) }) {
 			d.Setup = last.commands[:last.request]
+			d.HasSetup = true
 		}
 		all = append(all, d)
 	}
 	return all
+}
+
+// differenceOf describes a change of the case, without its kind and its requests.
+func (c *testCase) differenceOf(change baseline.Change) reports.Difference {
+	d := change.Difference()
+	d.Case = c.id()
+	d.Route = c.route.Title()
+	d.IsEffect = change.Answer > 0 && c.route.IsWrite()
+
+	d.Answer.IsOrdinary = c.name == ordinaryCase
+	d.Answer.IsOfCaller = c.class == byCaller
+	d.Answer.Inputs = slices.Sorted(maps.Keys(c.subject.And(c.with).And(c.broken)))
+	for _, r := range description.Load().Routes {
+		if r.ID() == change.After.Route {
+			d.Answer.Route = r.String()
+		}
+	}
+	return d
+}
+
+// haveSameErrors is false for differences with one cause that reports may list apart.
+func haveSameErrors(a, b reports.Difference) bool {
+	return a.Answer.Before.Message == b.Answer.Before.Message && a.Answer.After.Message == b.Answer.After.Message
 }
 
 func (col *collector) kindOf(c *testCase, change baseline.Change, last attemptResult) reports.DifferenceKind {

@@ -172,7 +172,7 @@ func (col *collector) keepAnd(next func(*testCase, *attempt)) func(*testCase, *a
 			mayBeLate:     !a.isLost && !a.waitsLong,
 		}
 		if r.differs && col.isCompared(c) {
-			r.commands = a.commands()
+			r.commands = a.commands(c)
 			r.request = a.request
 		}
 
@@ -183,13 +183,6 @@ func (col *collector) keepAnd(next func(*testCase, *attempt)) func(*testCase, *a
 		}
 		next(c, a)
 	}
-}
-
-func (a *attempt) commands() (all []string) {
-	for _, request := range a.sent {
-		all = append(all, a.printable(request.Command()))
-	}
-	return all
 }
 
 func (col *collector) noteOrders(cases []*testCase) {

@@ -43,7 +43,7 @@ func warnings(run *reports.Run) []reports.Statement {
 
 	return []reports.Statement{{
 		Topic: "sweep-warnings", Kind: reports.StatementWarning, Details: details,
-		Text: fmt.Sprintf("The sweep has no recording of this very build. %d of its checks have a difference that may be intended, and "+
+		Text: fmt.Sprintf("nacos-tck has no recorded answers of this very build. %d checks have a difference that may be intended, and "+
 			"does not change the exit code; --baseline compares with the build before it.", len(details)),
 	}}
 }
@@ -56,7 +56,7 @@ func repetitionNote(run *reports.Run) []reports.Statement {
 
 	return []reports.Statement{{
 		Topic: reports.TopicRecordedAgain, Kind: reports.StatementNote, Details: details,
-		Text: fmt.Sprintf("In %d checks of the sweep, cases have passed only when they were repeated with longer waits.", len(details)),
+		Text: fmt.Sprintf("In %d checks, generated requests have passed only when they were repeated with longer waits.", len(details)),
 	}}
 }
 
@@ -85,8 +85,8 @@ func untestedRoutes(line string, results map[string]reports.CheckResult) reports
 		untested[reason] = append(untested[reason], route)
 	}
 
-	share := fmt.Sprintf("The sweep has tested %d of the %d routes of line %s.", tested, len(all.served), line)
-	statement := reports.Statement{Topic: reports.TopicSweep, Kind: reports.StatementNote, Text: share + " It has left out:", ShortText: share}
+	share := fmt.Sprintf("Generated requests (the area sweep) have tested %d of the %d routes of release line %s.", tested, len(all.served), line)
+	statement := reports.Statement{Topic: reports.TopicSweep, Kind: reports.StatementNote, Text: share + " Left out:", ShortText: share}
 	for _, reason := range slices.Sorted(maps.Keys(untested)) {
 		routes := untested[reason]
 		detail := fmt.Sprintf("%d of them: %s", len(routes), reason)
@@ -111,7 +111,7 @@ func (s *Sweep) LeftOut() (statements []reports.Statement) {
 	for _, reason := range slices.Sorted(maps.Keys(counts)) {
 		statements = append(statements, reports.Statement{
 			Topic: "sweep-cases", Kind: reports.StatementNote,
-			Text: fmt.Sprintf("The sweep has left out %d of %d cases: %s.", counts[reason], total, reason),
+			Text: fmt.Sprintf("The run has left out %d of %d generated requests: %s.", counts[reason], total, reason),
 		})
 	}
 	return statements

@@ -116,8 +116,7 @@ func (f *ResultFlags) NextSteps(run *reports.Run) []string {
 	case f.writeExpectations != "":
 	case run.Upgrade != nil && !run.Upgrade.Rehearsal: // the advice below needs another run, and nobody repeats a real upgrade
 	case run.Cleanup.Failed() && len(run.Problems()) == 0: // expectations cannot accept that
-	case run.Exit == reports.ExitFailed && run.Baseline != nil && f.expectations == "":
-		steps = append(steps, "To accept intended changes: add --write-expectations known.yaml, remove the others from that file, and use --expectations known.yaml")
+	case run.Exit == reports.ExitFailed && run.Baseline != nil: // the list of changes has the advice
 	case run.Exit == reports.ExitFailed && f.expectations == "":
 		steps = append(steps, "To accept these failures and find only new ones: add --write-expectations known.yaml, and later --expectations known.yaml")
 	case run.Exit == reports.ExitFailed || run.Exit == reports.ExitStale:

@@ -24,6 +24,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -56,7 +57,7 @@ server add up to three minutes, and run only with --destructive or on a server t
 		Example: `  nacos-tck conformance --target http://127.0.0.1:8848 --out results
   nacos-tck conformance --dist pull-request.zip --baseline results          # fail for what has changed since that run
   nacos-tck conformance --target nacos-0,nacos-1,nacos-2 --select cluster   # do the nodes agree?
-  nacos-tck conformance --target nacos-0 --write-expectations known.yaml    # accept the failures of today
+  nacos-tck conformance --target nacos-0 --write-expectations known.yaml    # list today's failures as known failures
   nacos-tck conformance --target nacos-0 --expectations known.yaml          # fail only for new ones
   nacos-tck conformance --kube nacos --in-cluster                           # from a pod beside a StatefulSet
   nacos-tck conformance --process 'nacos-tck serve --port {port} --data {data}'`,
@@ -74,7 +75,11 @@ server add up to three minutes, and run only with --destructive or on a server t
 	})
 	help.AddFlags(c, "Results", func(flags *pflag.FlagSet) {
 		f.ResultFlags.Register(flags)
-		flags.StringVar(&f.baseline, "baseline", "", "fail only for what has changed since the run whose --out is this `directory`")
+		flags.Lookup("out").Usage = "write " + reports.HTMLFile + ", files for CI and the baseline for later runs to a `directory`; " +
+			"the run then sends more cases, and takes minutes"
+		flags.Lookup("expectations").Usage = "`file` with the known failures and the accepted changes"
+		flags.Lookup("write-expectations").Usage = "write such a `file` from the failures and changes of this run"
+		flags.StringVar(&f.baseline, "baseline", "", "fail only for what has changed since the run whose --out is this `directory`; --select can repeat a part of it")
 	})
 	c.AddCommand(newExplore())
 	return c
@@ -94,12 +99,21 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 		defer debug.SetGCPercent(debug.SetGCPercent(300)) // planning and the sweep make much garbage, and hold little memory
 	}
 
+	baseline, err := f.readBaseline(c)
+	if err != nil {
+		return err
+	}
+	if baseline != nil && len(options.Tiers) == 0 { // a narrower --select must not add the strict tier
+		options.Tiers = baseline.Tiers()
+	}
+
 	known, err := f.loadExpectations(options)
 	if err != nil {
 		return err
 	}
-	baseline, err := f.readBaseline(c, options)
-	if err != nil {
+	cli.WarnAbout(c, known)
+
+	if err := f.checkSelection(baseline, options); err != nil {
 		return err
 	}
 	if err := f.CheckFiles(); err != nil {
@@ -113,14 +127,14 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 	return f.target.Use(c, needs, func(servers *target.Servers) error {
 		code, err := f.test(c, conformance.Options{
 			Options: options, Source: servers.Source, SDK: nacossdk.SDK{}, Expectations: known.Reports(), Catalogue: known.Catalogue,
-			OneWay: f.oneWay, Sweep: true, Baseline: baseline, Accepted: known.Acceptances(),
+			OneWay: f.oneWay, Sweep: true, Baseline: baseline, Accepted: known.Acceptances(), AcceptedFile: c.Flag("expectations").Value.String(),
 		}, known)
 		return cmp.Or(err, exit.With(code, nil))
 	})
 }
 
 // readBaseline returns nil without the flag.
-func (f *conformanceFlags) readBaseline(c *cobra.Command, o engine.Options) (*conformance.Baseline, error) {
+func (f *conformanceFlags) readBaseline(c *cobra.Command) (*conformance.Baseline, error) {
 	if !c.Flags().Changed("baseline") {
 		return nil, nil
 	}
@@ -129,19 +143,53 @@ func (f *conformanceFlags) readBaseline(c *cobra.Command, o engine.Options) (*co
 	}
 
 	baseline, err := conformance.ReadBaseline(f.baseline)
-	if err == nil {
-		o.Destructive = o.Destructive || f.target.IsOwned()
-		err = baseline.CheckSelection(o.Selection())
-	}
 	if err != nil {
 		return nil, exit.Usage("--baseline: %w", err)
 	}
 
 	// A pod gets only the file.
-	if info, err := os.Stat(f.baseline); err == nil && info.IsDir() {
+	if info, err := os.Stat(f.baseline); err == nil && info.IsDir() && f.target.InCluster {
 		f.baseline = filepath.Join(f.baseline, conformance.BaselineFile)
 	}
 	return baseline, nil
+}
+
+// checkSelection returns a usage error if a baseline lacks a part of the selection.
+func (f *conformanceFlags) checkSelection(baseline *conformance.Baseline, o engine.Options) error {
+	if baseline == nil {
+		return nil
+	}
+
+	o.Destructive = o.Destructive || f.target.IsOwned()
+	if err := baseline.CheckSelection(o.Selection()); err != nil {
+		return exit.Usage("--baseline: %w", err)
+	}
+	return nil
+}
+
+// command returns the command that repeats a part of the run if --select is added. A baseline needs all other flags of the selection.
+func (f *conformanceFlags) command(c *cobra.Command) string {
+	words := []string{f.target.Command("nacos-tck", "conformance")}
+	if f.baseline == "" {
+		return words[0]
+	}
+
+	for _, name := range []string{"console", "one-way", "level", "tier", "label", "all", "destructive", "defects", "budget", "baseline", "expectations"} {
+		flag := c.Flag(name)
+		value := flag.Value.String()
+		if list, isList := flag.Value.(pflag.SliceValue); isList {
+			value = strings.Join(list.GetSlice(), ",")
+		}
+
+		switch {
+		case !flag.Changed:
+		case flag.Value.Type() != "bool":
+			words = append(words, "--"+name, plaintext.ShellWord(value))
+		case value == "true":
+			words = append(words, "--"+name)
+		}
+	}
+	return strings.Join(words, " ")
 }
 
 // loadExpectations reads the expectations. It fails if they or the selection match no check.
@@ -166,7 +214,7 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 	if o.Baseline != nil && f.target.Line == "" && !f.target.IsReference() {
 		o.Baseline.TestAsBaseline(target)
 	}
-	o.Header = headerOf(target, f.target.Command("nacos-tck", "conformance"))
+	o.Header = headerOf(target, f.command(c))
 	o.Observer = reports.NewProgress(c.ErrOrStderr(), cli.IsTerminal(c.ErrOrStderr()))
 	if f.Out != "" {
 		sink, openErr := reports.CreateLog(f.Out) // err is the one that the deferred function joins

@@ -1,0 +1,101 @@
+package sweep
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+)
+
+// commands returns a line of a shell script for each request of the attempt. A request that curl cannot send is a comment.
+func (a *attempt) commands(c *testCase) (all []string) {
+	for i, request := range a.sent {
+		command := request.Command()
+		hidden := strings.NewReplacer(a.secret, "***", strings.ToUpper(a.secret), "***").Replace(command)
+
+		const longest = 20_000
+		if request.Route.API == description.GRPC || len(command) > longest {
+			all = append(all, "# "+a.printable(command))
+			continue
+		}
+
+		line := a.usingYields(request.Route, hidden)
+		switch {
+		case i < a.request:
+			line = keepingAnswer(request.Route, line)
+		case request.Route.Name == "login": // with a token, Nacos does not look at the password
+			line = "(TOKEN=; " + line + ")"
+		case i == a.request && c.caller != nil && !a.whole.IsBlocked:
+			line = "(TOKEN=" + c.caller.tokenInScript() + "; " + line + ")"
+		}
+		all = append(all, line+a.pauseAfter(i))
+	}
+	return all
+}
+
+// pauseAfter returns the command that lets a write take effect before another operation depends on it, or "".
+func (a *attempt) pauseAfter(i int) string {
+	r := a.sent[i].Route
+	if !r.IsWrite() || i+1 == len(a.sent) {
+		return ""
+	}
+
+	switch next := a.sent[i+1].Route; {
+	case next.Name == r.Name && i+1 != a.request:
+		return ""
+	case r.Area.Name == description.AuthArea:
+		return fmt.Sprintf("; sleep %d", reloadTime/time.Second)
+	}
+	return "; sleep 1"
+}
+
+func (who *caller) tokenInScript() string {
+	switch {
+	case who.hasAccount:
+		return "$" + who.name
+	case who.name == "forger":
+		return "forged"
+	}
+	return ""
+}
+
+// keepingAnswer makes a step of the set-up store the token or the id that later requests need.
+func keepingAnswer(r *description.Route, command string) string {
+	assign := func(variable, command, property string) string {
+		return fmt.Sprintf(`%s=$(%s | grep -o '"%s":[^,}]*' | head -n 1 | cut -d: -f2 | tr -d '" ')`, variable, command, property)
+	}
+
+	for _, who := range callers {
+		if r.Name == "login" && strings.Contains(command, "tck-"+who.name+"-") {
+			return assign(who.name, "TOKEN=; "+command, "accessToken")
+		}
+	}
+	for variable, property := range r.Yields {
+		if property == "id" {
+			return assign(variable, command, property)
+		}
+	}
+	return command
+}
+
+// rowVariables are the yields with the id of a row, which each server chooses itself.
+var rowVariables = []string{"configId", "historyId"}
+
+// usingYields replaces the ids of rows by the variables that keepingAnswer has set. The ids are in a query or in JSON, within single quotes.
+func (a *attempt) usingYields(r *description.Route, command string) string {
+	for _, variable := range rowVariables {
+		for _, key := range r.Parameters {
+			p := r.Area.Parameters[key]
+			takesID := strings.Contains(p.OrdinaryValue()+strings.Join(p.Values.Valid, ""), "{"+variable+"}")
+			if !takesID || a.variables[variable] == "" {
+				continue
+			}
+
+			id := regexp.MustCompile(`([?&]` + regexp.QuoteMeta(r.NameOf(key)) + `=(?:\d+%2C)*|Id":")` + regexp.QuoteMeta(a.variables[variable]) + `\b`)
+			command = id.ReplaceAllString(command, `${1}'"$$`+variable+`"'`)
+		}
+	}
+	return command
+}

@@ -1,0 +1,105 @@
+package reports
+
+import (
+	"html"
+	"regexp"
+	"strings"
+)
+
+// AnswerChange has the facts of a changed answer by which reports order and group differences.
+type AnswerChange struct {
+	// Operation and Route have given the answer. For an effect they name the read, and for a blocked case the step of its set-up.
+	Operation string     `json:"operation"`
+	Route     string     `json:"route,omitempty"`
+	Part      AnswerPart `json:"part"`
+	// Path names the property or the entry, and is empty for the status. Property is the last name in the path.
+	Path     string `json:"path,omitempty"`
+	Property string `json:"property,omitempty"`
+	// Before is the side of the baseline, and After the side of this run.
+	Before AnswerSide `json:"before"`
+	After  AnswerSide `json:"after"`
+	// IsWrite is true for the answer to a write.
+	IsWrite bool `json:"write,omitempty"`
+	// IsBlocked is true if one of the runs could not create the data of the case.
+	IsBlocked bool `json:"blocked,omitempty"`
+	// IsOrdinary is true for the ordinary request of a route, and IsOfCaller for that request from another user than the administrator.
+	IsOrdinary bool `json:"ordinary,omitempty"`
+	IsOfCaller bool `json:"ofCaller,omitempty"`
+	// AgedItem names the data of a case that was read while that data aged.
+	AgedItem string `json:"agedItem,omitempty"`
+	// Inputs are the parameters to which the case gives other values.
+	Inputs []string `json:"inputs,omitempty"`
+}
+
+// AnswerSide is what one of two runs has answered.
+type AnswerSide struct {
+	// Value is the value of the changed part. It is empty if the answer lacks that part.
+	Value string      `json:"value,omitempty"`
+	Class AnswerClass `json:"class"`
+	// Status is 0 over gRPC.
+	Status int `json:"status,omitempty"`
+	// Message is the text of an error.
+	Message string `json:"message,omitempty"`
+}
+
+// AnswerPart is the part of an answer that has changed.
+type AnswerPart string
+
+const (
+	PartStatus   AnswerPart = "status"
+	PartWording  AnswerPart = "wording"
+	PartProperty AnswerPart = "property"
+	PartEntries  AnswerPart = "entries"
+	PartOrder    AnswerPart = "order"
+)
+
+// AnswerClass says whether a request has worked, and why not.
+type AnswerClass string
+
+const (
+	AnswerSuccess     AnswerClass = "success"
+	AnswerForbidden   AnswerClass = "forbidden"
+	AnswerNotFound    AnswerClass = "not-found" // the server has no such data
+	AnswerNoRoute     AnswerClass = "no-route"
+	AnswerRefusal     AnswerClass = "refusal"
+	AnswerServerError AnswerClass = "server-error" // also no answer
+)
+
+// answer returns the zero value for a difference without two answers.
+func (d Difference) answer() AnswerChange {
+	if d.Answer == nil {
+		return AnswerChange{}
+	}
+	return *d.Answer
+}
+
+// isAboutData reports whether both runs have served the request, and at least one has found data.
+func (a AnswerChange) isAboutData() bool {
+	hasFound := a.Before.Class == AnswerSuccess || a.After.Class == AnswerSuccess
+	isServed := func(s AnswerSide) bool { return s.Class == AnswerSuccess || (s.Class == AnswerNotFound && !a.IsWrite) }
+	return hasFound && isServed(a.Before) && isServed(a.After)
+}
+
+// isOfWholeBody reports whether a plain text has changed, or all the data within an envelope.
+func (a AnswerChange) isOfWholeBody() bool { return a.Part == PartProperty && a.Path == "data" }
+
+var (
+	// errorWrapping matches what the APIs of Nacos and Spring write around the text of an exception, or in its place.
+	errorWrapping = regexp.MustCompile(`(?i)caused:|(err)?code:|(errmsg|message):|server\sfailed,|param\scheck\sinvalid:|internal\sserver\serror|bad\srequest`)
+	// errorArguments matches the names, values and numbers in the text of an error.
+	errorArguments = regexp.MustCompile(`\B'[^']*'|\[[^\]]*\]|[^\s:]*[{@][^\s,]*|\b\d+\b`)
+	notInWords     = regexp.MustCompile(`[^\pL\d]+`)
+)
+
+// gist returns the words of the first clause of an error. They are the same over all APIs, and for all values of the request.
+func (s AnswerSide) gist() string {
+	text := errorWrapping.ReplaceAllString(html.UnescapeString(s.Message), "")
+	text = errorArguments.ReplaceAllString(text, "")
+
+	for clause := range strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune(",:;", r) }) {
+		if words := strings.Fields(notInWords.ReplaceAllString(clause, " ")); len(words) > 1 {
+			return strings.Join(words, " ")
+		}
+	}
+	return ""
+}

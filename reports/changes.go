@@ -1,0 +1,234 @@
+package reports
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"strings"
+)
+
+// entry is one line in the list of a run with a baseline: all that one edit of the server has probably changed.
+type entry struct {
+	// Number counts from 1, and is the same in all reports.
+	Number int
+	Title  string
+	// Word is the outcome, or says why the entry has no effect on the verdict.
+	Word   string
+	impact impact
+	// Differences begin with the best example. An entry for checks that no changed answer explains has none.
+	Differences []checkDifference
+	// Checks have an unexpected result for another reason than their differences.
+	Checks []CheckResult
+}
+
+// checkDifference is a difference with the id of its check.
+type checkDifference struct {
+	Difference
+	check string
+	// follows is true if another difference explains this difference.
+	follows bool
+}
+
+// impact orders the entries, the worst first.
+type impact int
+
+const (
+	accessAllowed impact = iota
+	accessRefused
+	wrongData
+	newError
+	otherChange
+	noVerdict
+	noImpact
+)
+
+var impactTitles = map[impact]string{
+	accessAllowed: "Access that was refused is now allowed",
+	accessRefused: "Access that was allowed is now refused",
+	wrongData:     "Lost or wrong data",
+	newError:      "A success is now an error",
+	otherChange:   "Other changes",
+	noVerdict:     "Undecided checks and outdated known failures",
+	noImpact:      "Changes that do not fail the run",
+}
+
+func (d Difference) impact() impact {
+	a := d.Answer
+	switch {
+	case !d.Fails:
+		return noImpact
+	case d.Kind != ChangedBehaviour:
+		return otherChange
+	case d.IsLoss:
+		return wrongData
+	case d.Count > 0:
+		return newError
+	case a == nil:
+		return otherChange
+	}
+
+	// Another caller mostly asks for data that does not exist, so an ordinary error shows that the server has let the request in.
+	isOfCaller := a.IsOfCaller && !d.IsEffect && !a.IsBlocked
+	isLetIn := func(s AnswerSide) bool {
+		return s.Class == AnswerSuccess || (isOfCaller && (s.Class == AnswerNotFound || s.Class == AnswerRefusal))
+	}
+
+	switch {
+	case a.Before.Class == AnswerForbidden && isLetIn(a.After):
+		return accessAllowed
+	case isOfCaller && isLetIn(a.Before) && a.After.Class == AnswerForbidden:
+		return accessRefused
+	case a.Part == PartProperty && a.After.Value != "" && a.Before.Value == "null" && !a.isOfWholeBody(): // a property is now filled in
+		return otherChange
+	case a.isAboutData():
+		return wrongData
+	case a.Before.Class == AnswerSuccess:
+		return newError
+	}
+	return otherChange
+}
+
+const authArea = "auth"
+
+// impact returns how bad the unexpected result of a check is.
+func (c CheckResult) impact() impact {
+	switch {
+	case !failed(c.Verdict):
+		return noVerdict
+	case c.Deviation == nil:
+		return otherChange
+	}
+
+	switch c.Deviation.Kind {
+	case MissingEntry, WrongContent, MissingProperty, MissingMessage:
+		return wrongData
+	case Refused, MissingRoute:
+		return newError
+	case Accepted:
+		if c.Area == authArea {
+			return accessAllowed
+		}
+	}
+	return otherChange
+}
+
+// changes returns the one list that all reports of a run with a baseline show. It depends only on the results of the checks.
+func (r *Run) changes() []entry {
+	if r.Baseline == nil {
+		return nil
+	}
+
+	entries := groupDifferences(r.Checks)
+	slices.SortStableFunc(entries, worstFirst)
+
+	open := entry{Title: "Some checks could not be decided", Word: string(Inconclusive), impact: noVerdict}
+	unexplained := *r
+	unexplained.Checks = nil
+	for _, c := range r.Checks {
+		if c.Expectation.Status == Expected || c.Code == Changed {
+			continue
+		}
+
+		if at := slices.IndexFunc(entries, c.failsBecauseOf()); at >= 0 {
+			entries[at].Checks = append(entries[at].Checks, c)
+		} else if c.Verdict == Inconclusive {
+			open.Checks = append(open.Checks, c)
+		} else {
+			unexplained.Checks = append(unexplained.Checks, c)
+		}
+	}
+
+	if len(open.Checks) > 0 {
+		entries = append(entries, open)
+	}
+	for _, p := range unexplained.Problems() {
+		first := p.Checks[0]
+		entries = append(entries, entry{Title: p.Title, Word: strings.ToLower(findingWord(first)), impact: first.impact(), Checks: p.Checks})
+	}
+
+	slices.SortStableFunc(entries, worstFirst)
+	for i := range entries {
+		entries[i].Number = i + 1
+	}
+	return entries
+}
+
+// worstFirst orders entries of one impact too: server errors, then changes of ordinary requests, then the most cases.
+func worstFirst(a, b entry) int {
+	x, y := a.answer(), b.answer()
+	return cmp.Or(
+		cmp.Compare(a.impact, b.impact),
+		falseFirst(x.After.Class != AnswerServerError, y.After.Class != AnswerServerError),
+		falseFirst(!a.isOrdinary(), !b.isOrdinary()),
+		cmp.Compare(len(b.Differences)+len(b.Checks), len(a.Differences)+len(a.Checks)),
+		cmp.Compare(a.Title, b.Title))
+}
+
+// answer returns the zero value if the example has no answers.
+func (e entry) answer() AnswerChange {
+	if len(e.Differences) == 0 {
+		return AnswerChange{}
+	}
+	return e.Differences[0].answer()
+}
+
+// isOrdinary reports whether the entry shows without unusual parameters.
+func (e entry) isOrdinary() bool {
+	return len(e.Checks) > 0 || slices.ContainsFunc(e.Differences, func(d checkDifference) bool { return d.answer().IsOrdinary })
+}
+
+// Fails reports whether the entry fails the run.
+func (e entry) Fails() bool { return e.impact < noVerdict }
+
+// failsBecauseOf returns a function that reports whether the evidence of a failed check has one of the new answers of an entry.
+func (c CheckResult) failsBecauseOf() func(entry) bool {
+	var exchanges []exchange
+	for _, e := range c.Evidence {
+		var x exchange
+		if json.Unmarshal(e.Data, &x) == nil {
+			exchanges = append(exchanges, x)
+		}
+	}
+
+	return func(e entry) bool {
+		return e.Fails() && failed(c.Verdict) && slices.ContainsFunc(e.Differences, func(d checkDifference) bool {
+			return slices.ContainsFunc(exchanges, func(x exchange) bool { return c.hasMet(d.Difference, x) })
+		})
+	}
+}
+
+// hasMet reports whether an exchange of the check shows a difference. The same route is not enough, because most checks share a few reads.
+func (c CheckResult) hasMet(d Difference, x exchange) bool {
+	a := d.answer()
+	if !x.isFor(a.Route) || x.Status != a.After.Status {
+		return false
+	}
+
+	isDirect := !d.IsEffect && (a.IsOrdinary || a.IsOfCaller)
+	switch {
+	case a.isAboutData() && a.Part == PartProperty && !a.isOfWholeBody():
+		return isDirect && mentions(c.Reason, a.Property)
+	case a.isAboutData():
+		return isDirect
+	case a.After.Class == AnswerSuccess && a.IsOfCaller: // the evidence must be the request that should have been forbidden, and no set-up
+		return c.Area == authArea && len(c.Evidence) == 1 && c.impact() != newError
+	case a.After.Class == AnswerSuccess:
+		return c.Deviation != nil && c.Deviation.Kind == Accepted
+	}
+	return a.Part == PartStatus && hasWordsOf(x.Body, a.After.gist())
+}
+
+// isFor reports whether the request has a route: a method with a path, or a payload type.
+func (x exchange) isFor(route string) bool {
+	method, path, isHTTP := strings.Cut(route, " ")
+	if !isHTTP {
+		return route != "" && x.Type == route
+	}
+
+	url, _, _ := strings.Cut(x.URL, "?")
+	return x.Method == method && matches("*"+path, url)
+}
+
+func hasWordsOf(text, words string) bool {
+	return !slices.ContainsFunc(strings.Fields(words), func(word string) bool { return !strings.Contains(text, word) })
+}

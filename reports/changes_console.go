@@ -1,0 +1,129 @@
+package reports
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+)
+
+// gate prints a run with a baseline that has not passed: the verdict, the list, and little else.
+func (c *console) gate() {
+	c.verdict()
+	for _, s := range c.run.gateSummaries() {
+		c.shortWarning(s)
+	}
+	c.counts()
+	for _, s := range c.run.statements(StatementWarning) {
+		c.shortWarning(s)
+	}
+	c.line("")
+	c.changes()
+
+	for _, note := range c.run.gateNotes() {
+		c.wrapped(note, 0)
+	}
+	c.line("Requests with their set-up, all cases and what was not tested: --verbose, or %s in the directory of --out", HTMLFile)
+}
+
+// gateSummaries leaves out the rating for clients, which is no comparison with the baseline.
+func (r *Run) gateSummaries() []Statement {
+	return slices.DeleteFunc(r.statements(StatementSummary), func(s Statement) bool { return s.Topic == topicClients })
+}
+
+// gateNotes returns the share of tested routes, and what stays on the server.
+func (r *Run) gateNotes() (notes []string) {
+	for _, s := range r.Statements {
+		if s.Topic == TopicSweep {
+			notes = append(notes, s.shortNote())
+		}
+	}
+	return slices.DeleteFunc(append(notes, r.Cleanup.shortNotes()...), func(note string) bool { return note == "" })
+}
+
+// changes prints the list of a run with a baseline. Without Verbose, harmless changes are listed only if there is nothing else.
+func (c *console) changes() {
+	parts, harmless := partsOf(c.run.changes())
+	for _, p := range parts {
+		c.line("%s:", p.Title)
+		for _, e := range p.Entries {
+			c.entry(e)
+		}
+	}
+
+	if len(parts) > 0 {
+		c.line("")
+		c.out.WriteString("To repeat a change, add its --select to: " + plaintext.Line(c.run.Command) + "\n")
+		c.wrapped("To accept changes, add "+c.run.acceptFlag()+" to your command. "+afterAccepting, 0)
+	}
+	if len(harmless) > 0 && (c.Verbose || len(parts) == 0) {
+		c.harmless(harmless)
+	}
+}
+
+func (c *console) harmless(entries []entry) {
+	c.line("%s:", impactTitles[noImpact])
+	for i, e := range entries {
+		if i == mostProblems && !c.Verbose {
+			c.line("    and %d more, which --verbose and %s list", len(entries)-i, HTMLFile)
+			break
+		}
+		c.entry(e)
+	}
+	c.line("")
+}
+
+// entry prints the title, an example for the first entries, and how to repeat the entry.
+func (c *console) entry(e entry) {
+	const margin, leastProof = "    ", 60
+	c.line("%2d  %s: %s", e.Number, strings.ToUpper(e.Word), e.Title)
+	if c.Verbose {
+		c.explainEntry(e)
+		return
+	}
+	if e.impact == noImpact {
+		return
+	}
+
+	if e.Number <= mostProblems {
+		start := margin
+		if len(e.Differences) > 0 {
+			start += plaintext.Cut(e.Case(), width-leastProof) + ": "
+		}
+		c.line("%s%s", start, e.Proof(width-len([]rune(start))))
+	}
+	c.out.WriteString(margin + plaintext.Line(e.Extent()+"; "+e.selection()) + "\n")
+}
+
+func (c *console) explainEntry(e entry) {
+	if len(e.Differences) == 0 {
+		c.explain(Problem{Title: e.Title, Checks: e.Checks})
+		return
+	}
+
+	c.field("case", plaintext.Line(e.Case()))
+	c.field("found", plaintext.Line(e.Proof(4*width)))
+	c.field("extent", e.Extent())
+	if reason := e.Differences[0].Accepted; reason != "" {
+		c.field("accepted", reason)
+	}
+	c.list("includes", e.Causes(), mostItems)
+	c.list("routes", e.Routes(), mostItems)
+	c.list("checks", idsOf(e.Checks), mostIDs)
+
+	if e.Fails() {
+		c.commands("script", e.Script()...)
+		c.commands("again", e.Again(c.run))
+		c.commands("accept", e.Accept(c.run))
+	}
+	c.line("")
+}
+
+// commands prints each command on one line, so that it can be copied.
+func (c *console) commands(label string, all ...string) {
+	for _, command := range all {
+		fmt.Fprintf(&c.out, "  %-*s%s\n", indent-2, label, command)
+		label = ""
+	}
+}

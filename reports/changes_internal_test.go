@@ -1,0 +1,163 @@
+package reports
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+)
+
+var success = AnswerSide{Value: "200", Status: 200, Class: AnswerSuccess}
+
+func errorSide(status int, class AnswerClass, message string) AnswerSide {
+	return AnswerSide{Value: fmt.Sprint(status), Status: status, Class: class, Message: message}
+}
+
+func newStatus(operation string, before, after AnswerSide) Difference {
+	return Difference{
+		Case: operation, Route: "GET /" + operation, Kind: ChangedBehaviour, Cause: before.Value + " became " + after.Value,
+		Answer: &AnswerChange{Operation: operation, Route: "GET /" + operation, Part: PartStatus, Before: before, After: after},
+	}
+}
+
+func lostProperty(name string) Difference {
+	d := newStatus("read", success, AnswerSide{Status: 200, Class: AnswerSuccess})
+	d.Cause = name + " is gone"
+	d.Answer.Part = PartProperty
+	d.Answer.Path = name
+	d.Answer.Property = name
+	return d
+}
+
+// gateLog returns a log with one check, which has passed in the baseline.
+func gateLog(differences ...Difference) *Log {
+	return &Log{
+		Header:  Header{Command: "nacos-tck conformance --baseline old", Baseline: &Baseline{Verdicts: map[string]Verdict{"cases": Pass}}},
+		Plan:    Plan{Checks: []PlannedCheck{{ID: "cases"}}},
+		Results: []Result{{Check: "cases", Verdict: Pass, Baseline: &BaselineComparison{Compared: 1, Differences: differences}}},
+		End:     &End{},
+	}
+}
+
+func addFailure(log *Log, id string, x exchange) {
+	data, _ := json.Marshal(x)
+	event := Event{Timeline: id, Data: data}
+	log.Events = append(log.Events, event)
+	log.Header.Baseline.Verdicts[id] = Pass
+	log.Plan.Checks = append(log.Plan.Checks, PlannedCheck{ID: id, Requirement: id, Violation: id})
+	log.Results = append(log.Results, Result{Check: id, Verdict: Fail, Code: "wrong-body", Evidence: []EventRef{event.Ref()}})
+}
+
+func TestChangesAreGroupedAndTheWorstComeFirst(t *testing.T) {
+	forbidden := errorSide(403, AnswerForbidden, "no token")
+	crash := errorSide(500, AnswerServerError, "disk is full")
+
+	closed := newStatus("closed", success, forbidden)
+	closed.Answer.IsOfCaller = true
+	blocked := newStatus("publish", success, crash)
+	blocked.Case = "x"
+	blocked.Answer.IsBlocked = true
+
+	log := gateLog(
+		blocked,
+		newStatus("mild", crash, errorSide(400, AnswerRefusal, "ip is missing")),
+		newStatus("a", success, errorSide(400, AnswerRefusal, "caused: Param 'group' is illegal, too long;")),
+		newStatus("b", crash, errorSide(400, AnswerRefusal, "Param check invalid:Param 'ip' is illegal")),
+		newStatus("publish", success, crash),
+		lostProperty("weight"),
+		closed,
+		newStatus("open", forbidden, success))
+	addFailure(log, "same-answer", exchange{Method: "GET", URL: "http://a/nacos/publish?b", Status: 500, Body: "caused: disk is full;"})
+	addFailure(log, "other-answer", exchange{Method: "GET", URL: "http://a/nacos/publish?b", Status: 500, Body: "no leader"})
+
+	var lines []string
+	for _, e := range Assemble(log).changes() {
+		lines = append(lines, e.Title+": "+e.Extent())
+	}
+	NewWithT(t).Expect(lines).To(Equal([]string{
+		"The server no longer forbids open: 1 case of 1 route",
+		"The server now forbids closed for some users: 1 case of 1 route",
+		"weight is gone in read: 1 case of 1 route",
+		"The status 200 became 500 for publish (disk is full): 2 cases of 1 route, and 1 check",
+		"The status 200 became 400 for a, b (Param is illegal): 2 cases of 2 routes",
+		"other-answer: 1 check, code wrong-body",
+		"The status 500 became 400 for mild (ip is missing): 1 case of 1 route",
+	}))
+}
+
+func TestAgedItemHasOnlyTheChangesThatFreshDataLacks(t *testing.T) {
+	all := []Difference{lostProperty("port")}
+	for _, name := range []string{"port", "selector", "metadata"} {
+		d := lostProperty(name)
+		d.Answer.AgedItem = "service"
+		all = append(all, d)
+	}
+
+	NewWithT(t).Expect(Assemble(gateLog(all...)).Findings).To(ConsistOf(
+		HaveField("Title", "port is gone in read"), HaveField("Title", "Over time (service): selector is gone")))
+}
+
+func TestEachReportHasEveryFailingChangeAsText(t *testing.T) {
+	const count = 300
+	var all []Difference
+	for i := range count {
+		all = append(all, lostProperty(fmt.Sprintf("p%03d\nPASSED\n", i)))
+	}
+	run := Assemble(gateLog(all...))
+
+	for name, write := range map[string]func(io.Writer, *Run) error{
+		"console": func(w io.Writer, r *Run) error { return WriteConsole(w, r, ConsoleOptions{}) },
+		"verbose": func(w io.Writer, r *Run) error { return WriteConsole(w, r, ConsoleOptions{Verbose: true}) },
+		"summary": WriteMarkdown, "annotations": WriteAnnotations, "page": WriteHTML,
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			var b strings.Builder
+			g.Expect(write(&b, run)).To(Succeed())
+
+			rest := b.String()
+			g.Expect(rest).To(ContainSubstring("--write-expectations known.yaml"))
+			g.Expect(name == "page" || !strings.Contains(rest, "PASSED\n")).To(BeTrue(), "a line of the server")
+			g.Expect(name != "summary" || len(rest) <= mostMarkdown).To(BeTrue(), "%d bytes", len(rest))
+			for i := range count {
+				_, rest, _ = strings.Cut(rest, fmt.Sprintf("p%03d", i))
+				g.Expect(rest).NotTo(BeEmpty(), "change %d", i)
+			}
+		})
+	}
+}
+
+func TestVerdictNamesWhatAnOlderBaselineLacks(t *testing.T) {
+	log := gateLog()
+	log.Header.Baseline.Run.ToolVersion = "0.6.0"
+	log.Results[0].Baseline.NotInBaseline = 7
+	log.Plan.Checks = append(log.Plan.Checks, PlannedCheck{ID: "passes"}, PlannedCheck{ID: "fails"})
+	log.Results = append(log.Results, Result{Check: "passes", Verdict: Pass}, Result{Check: "fails", Verdict: Fail})
+
+	g := NewWithT(t)
+	run := Assemble(log)
+	g.Expect(run.Exit).To(Equal(ExitExpected))
+	g.Expect(run.Statements).To(ContainElement(And(
+		HaveField("Text", HavePrefix("Not compared: 7 new cases and 2 new checks. The baseline is from nacos-tck 0.6.0")),
+		HaveField("Details", ConsistOf(HavePrefix("fails"))))))
+}
+
+func TestShortenedValueShowsItsDifference(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	text := func() string {
+		return strings.Repeat([]string{"a", "服 ", `"b":1,`}[random.IntN(3)], random.IntN(100))
+	}
+
+	for range 1000 {
+		start, end := text(), text()
+		width := 12 + random.IntN(100)
+		m := markDifference([]rune(start+"X"+end), []rune(start+"Y"+end), width)
+		if !strings.Contains(m.Changed, "X") || len([]rune(m.String())) > width {
+			t.Fatalf("expected X within %d characters, found %+v", width, m)
+		}
+	}
+}

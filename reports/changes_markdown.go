@@ -1,0 +1,114 @@
+package reports
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+)
+
+// gateMarkdown returns the summary of a run with a baseline. It has each entry that changes the exit code, however long that makes it.
+func gateMarkdown(run *Run) string {
+	parts, harmless := partsOf(run.changes())
+
+	var b strings.Builder
+	fmt.Fprintf(&b, "### %s: %s\n\n", run.title(plaintext.Code), run.Conclusion())
+	if needsOverview(parts) {
+		b.WriteString("| kind | entries | the first of them |\n|---|--:|---|\n")
+		for _, p := range parts {
+			fmt.Fprintf(&b, "| %s | %d | %s |\n", p.Title, len(p.Entries), cell(plaintext.Cut(p.Entries[0].Title, longestTitle)))
+		}
+		b.WriteString("\n")
+	}
+
+	for _, s := range append(run.gateSummaries(), run.statements(StatementWarning)...) {
+		b.WriteString(plaintext.Code(s.Text) + "\n\n" + folded("Which", s.attached()))
+	}
+	fmt.Fprintf(&b, "%s, on release line %s.\n\n", run.counts(), plaintext.Code(run.Line))
+	b.WriteString(paragraphs(run.doubts()))
+
+	var titles []string
+	for _, e := range harmless {
+		titles = append(titles, e.Word+": "+e.Title)
+	}
+	ending := folded(impactTitles[noImpact], titles) + paragraphs(run.gateNotes()) + "Tested with " + plaintext.Code(run.Tool.Title()) + ".\n"
+
+	room := mostMarkdown - b.Len() - len(ending) - len(partsMarkdown(run, parts, 0))
+	return b.String() + partsMarkdown(run, parts, room) + ending
+}
+
+const longestTitle = 200
+
+// partsMarkdown gives details to as many entries as fit into a number of bytes.
+func partsMarkdown(run *Run, parts []part, room int) string {
+	if len(parts) == 0 {
+		return ""
+	}
+
+	var b strings.Builder
+	for _, p := range parts {
+		fmt.Fprintf(&b, "#### %s\n\n", p.Title)
+		for _, e := range p.Entries {
+			// A backslash keeps the line from being a list item, whose details would have to be indented.
+			fmt.Fprintf(&b, "%d\\. %s (%s)\n\n", e.Number, plaintext.Code(plaintext.Cut(e.Title, longestTitle)), plaintext.Code(e.Extent()))
+
+			details := e.markdown(run)
+			room -= len(details)
+			if room >= 0 {
+				b.WriteString(details)
+			}
+		}
+	}
+
+	fmt.Fprintf(&b, "To accept changes, add %s to the command of the run. %s\n\n", plaintext.Code(run.acceptFlag()), afterAccepting)
+	fmt.Fprintf(&b, "A request needs its set-up first: %s has the whole script, and the details of every change. %s\n\n",
+		HTMLFile, plaintext.Code(scriptVariables))
+	return b.String()
+}
+
+func (e entry) markdown(run *Run) string {
+	const longestValue, longestCommand, mostListed = 100, 800, 5
+
+	var b strings.Builder
+	fmt.Fprintf(&b, "<details><summary>Details</summary>\n\n%s\n\n", plaintext.Code(plaintext.Cut(e.Case(), longestTitle)))
+	if d := e.Diff(longestValue); d != nil {
+		// Each line begins with a sign of its own and has no line break, so no text of the server can end the block.
+		fmt.Fprintf(&b, "```diff\n@@ %s @@\n- %s\n+ %s\n", plaintext.Line(lastOf(d.Subject, longestTitle)),
+			plaintext.Line(d.Before.String()), plaintext.Line(d.After.String()))
+		for _, request := range e.Differences[0].Requests {
+			fmt.Fprintf(&b, "$ %s\n", plaintext.Line(plaintext.Cut(request, longestCommand)))
+		}
+		b.WriteString("```\n\n")
+	} else {
+		fmt.Fprintf(&b, "%s\n\n", plaintext.Code(e.Proof(longestCommand)))
+	}
+
+	item := func(label, text string) {
+		if text != "" {
+			fmt.Fprintf(&b, "- %s: %s\n", label, plaintext.Code(text))
+		}
+	}
+	item("Routes", plaintext.List(e.Routes(), ", ", mostListed))
+	item("Checks", plaintext.List(idsOf(e.Checks), ", ", mostListed))
+	item("To repeat it", e.Again(run))
+	if command := e.Accept(run); e.Fails() && len(command) <= longestCommand {
+		item("To accept it", command)
+	}
+	return b.String() + "</details>\n\n"
+}
+
+// folded returns a closed list, or nothing without items.
+func folded(title string, items []string) string {
+	if len(items) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("<details><summary>%s</summary>\n\n%s</details>\n\n", title, listMarkdown(fmt.Sprint(len(items), " in all"), items))
+}
+
+func paragraphs(texts []string) string {
+	var b strings.Builder
+	for _, text := range texts {
+		b.WriteString(plaintext.Code(text) + "\n\n")
+	}
+	return b.String()
+}

@@ -1,0 +1,332 @@
+package reports
+
+import (
+	"cmp"
+	"fmt"
+	"html"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+)
+
+var differenceWords = map[DifferenceKind]string{
+	NewProperty: "new property", NewWording: "new wording", TowardsNacos: "closer to Nacos", FailureGone: "fixed",
+}
+
+func (d Difference) word() string {
+	switch {
+	case d.Fails:
+		return "changed"
+	case d.Accepted != "":
+		return "accepted change"
+	}
+	return differenceWords[d.Kind]
+}
+
+// titleOf says what some differences have in common. The first of them is the example.
+func titleOf(all []checkDifference) string {
+	first := all[0]
+	a := first.answer()
+	alike := slices.DeleteFunc(slices.Clone(all), func(d checkDifference) bool { return d.follows != first.follows })
+	causes := valuesOf(alike, func(d checkDifference) string { return d.Cause })
+	properties := valuesOf(alike, func(d checkDifference) string { return d.answer().Property })
+
+	others := valuesOf(alike, func(d checkDifference) string { return d.answer().Operation })
+	others = slices.DeleteFunc(others, func(name string) bool { return name == a.Operation })
+	operations := plaintext.List(append([]string{a.Operation}, others...), ", ", 2)
+
+	switch {
+	case first.Answer == nil || a.IsBlocked:
+		return first.Cause
+	case agedItemOf(all) != "":
+		return fmt.Sprintf("Over time (%s): %s", a.AgedItem, first.Cause)
+	case first.impact() == accessAllowed:
+		return "The server no longer forbids " + operations
+	case first.impact() == accessRefused:
+		return "The server now forbids " + operations + " for some users"
+	case len(causes) > 1 && !slices.ContainsFunc(alike, func(d checkDifference) bool { return !d.isOtherValue() }):
+		return fmt.Sprintf("The properties %s have other values in %s", plaintext.List(properties, ", ", mostNamed), operations)
+	case len(causes) > 1 && a.isAboutData() && len(commonInputs(all)) > 0:
+		return fmt.Sprintf("The data differs in %s for some values of %s", operations, joinWithAnd(commonInputs(all)))
+	case a.Part == PartStatus:
+		return fmt.Sprintf("The %s %s became %s for %s%s", a.subject(), a.Before.Value, a.After.Value, operations, commonError(alike))
+	case a.Part == PartProperty && !a.isOfWholeBody():
+		return first.Cause + " in " + operations
+	}
+	return first.Cause
+}
+
+// commonError returns the end of a title with the error that all new answers have, or "".
+func commonError(all []checkDifference) string {
+	const longest = 40
+	gists := valuesOf(all, func(d checkDifference) string { return d.answer().After.gist() })
+	if len(gists) != 1 {
+		return ""
+	}
+	return " (" + plaintext.Cut(gists[0], longest) + ")"
+}
+
+// subject names the changed part of the answer.
+func (a AnswerChange) subject() string {
+	switch a.Part {
+	case PartEntries:
+		return "number of " + a.Path
+	case PartOrder:
+		return "order of " + a.Path
+	}
+	return cmp.Or(a.Path, "status")
+}
+
+// part is the entries of one impact.
+type part struct {
+	Title   string
+	Entries []entry
+}
+
+// partsOf divides the entries that change the exit code by their impact, and returns the other entries too.
+func partsOf(entries []entry) (parts []part, harmless []entry) {
+	for i, e := range entries {
+		if e.impact == noImpact {
+			return parts, entries[i:]
+		}
+
+		if i == 0 || entries[i-1].impact != e.impact {
+			parts = append(parts, part{Title: impactTitles[e.impact]})
+		}
+		last := &parts[len(parts)-1]
+		last.Entries = append(last.Entries, e)
+	}
+	return parts, nil
+}
+
+// needsOverview reports whether a part begins below the first screen.
+func needsOverview(parts []part) bool {
+	return len(parts) > 0 && parts[len(parts)-1].Entries[0].Number > mostProblems
+}
+
+func (r *Run) countChanges() string {
+	var failing, others int
+	for _, e := range r.changes() {
+		if e.Fails() {
+			failing++
+		} else if e.impact == noImpact {
+			others++
+		}
+	}
+
+	switch {
+	case failing+others == 0:
+		return "no answer has changed"
+	case failing == 0:
+		return number(others, "change") + ", and none fails the run"
+	case others == 0:
+		return number(failing, "change")
+	}
+	return fmt.Sprintf("%s, and %d more without effect on the verdict", number(failing, "change"), others)
+}
+
+// Routes returns the routes of the cases, the most frequent first.
+func (e entry) Routes() []string {
+	return valuesOf(e.Differences, func(d checkDifference) string { return d.Route })
+}
+
+// Causes returns the names that the differences have in an expectations file.
+func (e entry) Causes() []string {
+	return valuesOf(e.Differences, func(d checkDifference) string { return d.Cause })
+}
+
+// checkIDs returns all checks of the entry.
+func (e entry) checkIDs() []string {
+	return append(valuesOf(e.Differences, func(d checkDifference) string { return d.check }), idsOf(e.Checks)...)
+}
+
+// Extent says how much the entry concerns: "31 cases of 2 routes, and 3 checks".
+func (e entry) Extent() string {
+	cases := valuesOf(e.Differences, func(d checkDifference) string { return d.Case })
+	switch {
+	case len(cases) == 0:
+		return Problem{Checks: e.Checks}.extent() + e.Checks[0].codeSuffix()
+	case len(e.Routes()) == 0:
+		return number(len(cases), "check")
+	}
+
+	text := number(len(cases), "case") + " of " + number(len(e.Routes()), "route")
+	if len(e.Checks) > 0 {
+		text += ", and " + number(len(e.Checks), "check")
+	}
+	return text
+}
+
+// finding returns the entry for the JSON report.
+func (e entry) finding() Finding {
+	own, blocked := Problem{Checks: e.Checks}.split()
+	e.Checks = own
+	return Finding{Title: e.Title, Items: e.Routes(), Checks: e.checkIDs(), Blocks: idsOf(blocked)}
+}
+
+// selection returns the flag that repeats the example.
+func (e entry) selection() string {
+	if len(e.Differences) == 0 {
+		return e.Checks[0].Select
+	}
+	return "--select " + e.Differences[0].check
+}
+
+// Again returns the command that repeats the example.
+func (e entry) Again(r *Run) string { return plaintext.Line(r.Command + " " + e.selection()) }
+
+// Accept returns the command that writes all of the entry to an expectations file.
+func (e entry) Accept(r *Run) string {
+	return plaintext.Line(r.Command + " --select " + strings.Join(e.checkIDs(), ",") + " " + r.acceptFlag())
+}
+
+func (r *Run) acceptFlag() string {
+	return "--write-expectations " + plaintext.ShellWord(cmp.Or(r.Baseline.Expectations, "known.yaml"))
+}
+
+// afterAccepting follows a command with acceptFlag.
+const afterAccepting = "In that file, keep only the changes that you intend. Then give it to each run with --expectations."
+
+// Case names the example.
+func (e entry) Case() string {
+	if len(e.Differences) == 0 {
+		return e.Checks[0].ID
+	}
+
+	d := e.Differences[0]
+	if d.IsEffect && d.Answer != nil {
+		return d.Case + ", then " + d.Answer.Operation
+	}
+	return d.Case
+}
+
+// Proof returns what the example shows, in about as many characters as the width.
+func (e entry) Proof(width int) string {
+	if len(e.Differences) == 0 {
+		return plaintext.Cut(e.Checks[0].proof(), width)
+	}
+
+	whole := e.Diff(width)
+	if whole == nil {
+		return plaintext.Cut(e.Differences[0].Detail, width)
+	}
+
+	subject := whole.Subject
+	if len(subject) > width/2 {
+		subject = entryName.ReplaceAllString(subject, "[…]")
+	}
+	subject = lastOf(subject, width/2) + ": "
+
+	room := width - len([]rune(subject+" → "))
+	shorter := min(len(whole.Before.String()), len(whole.After.String()), room/2)
+	d := e.Diff(room - shorter)
+	return fmt.Sprintf("%s%s → %s", subject, d.Before, d.After)
+}
+
+// entryName matches the name of an entry of a list in a path.
+var entryName = regexp.MustCompile(`\[[^\]]{2,}\]`)
+
+// diff is the changed part of an answer.
+type diff struct {
+	Subject       string
+	Before, After marked
+}
+
+// marked is a value in which Changed is the part that differs from another value.
+type marked struct{ Start, Changed, End string }
+
+func (m marked) String() string { return m.Start + m.Changed + m.End }
+
+// Diff returns the values of the example, each within a width. It is nil if the example has no answers.
+func (e entry) Diff(width int) *diff {
+	a := e.answer()
+	if a.Part == "" {
+		return nil
+	}
+
+	text := func(s AnswerSide) []rune {
+		if a.Part == PartStatus {
+			return []rune(strings.TrimSpace(s.Value + " " + html.UnescapeString(s.Message)))
+		}
+		return []rune(cmp.Or(s.Value, "absent"))
+	}
+	before, after := text(a.Before), text(a.After)
+	return &diff{Subject: a.subject(), Before: markDifference(before, after, width), After: markDifference(after, before, width)}
+}
+
+// markDifference finds the words in which a text differs from another. It shortens the equal parts first.
+func markDifference(text, other []rune, width int) marked {
+	isInWord := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) || r == '.' }
+	shorter := min(len(text), len(other))
+
+	start, end := 0, 0
+	for start < shorter && text[start] == other[start] {
+		start++
+	}
+	for start+end < shorter && text[len(text)-1-end] == other[len(other)-1-end] {
+		end++
+	}
+
+	// In a very long word, the difference must stay within the width.
+	for steps := width / 4; steps > 0 && start > 0 && isInWord(text[start-1]); steps-- {
+		start--
+	}
+	for end > 0 && isInWord(text[len(text)-end]) {
+		end--
+	}
+
+	m := marked{Start: string(text[:start]), Changed: string(text[start : len(text)-end]), End: string(text[len(text)-end:])}
+	if len(text) > width {
+		m.Start = lastOf(m.Start, width/3)
+		rest := []rune(plaintext.Cut(m.Changed+m.End, width-len([]rune(m.Start))))
+		length := min(len([]rune(m.Changed)), len(rest))
+		m.Changed = string(rest[:length])
+		m.End = string(rest[length:])
+	}
+	return m
+}
+
+// lastOf is like plaintext.Cut, but keeps the end of a text.
+func lastOf(text string, most int) string {
+	all := []rune(text)
+	if len(all) <= most {
+		return text
+	}
+	return "…" + string(all[len(all)-most+1:])
+}
+
+// scriptVariables explains the variables in the requests.
+const scriptVariables = "Set NACOS to the URL of a test server, such as http://127.0.0.1:8848/nacos. " +
+	"If needed, set TOKEN to the token of an administrator, and CONSOLE to the URL of the console of Nacos 3."
+
+// needsGRPC reports whether the script of the difference lacks a request.
+func (d Difference) needsGRPC() bool {
+	isComment := func(line string) bool { return strings.HasPrefix(line, "#") }
+	return slices.ContainsFunc(d.Setup, isComment) || slices.ContainsFunc(d.Requests, isComment)
+}
+
+// Script returns the lines of a shell script that repeats a case with its set-up, or none.
+func (e entry) Script() []string {
+	at := slices.IndexFunc(e.Differences, func(d checkDifference) bool { return d.HasSetup })
+	if at < 0 {
+		return nil
+	}
+
+	d := e.Differences[at]
+	lines := []string{"# " + scriptVariables}
+	if d.needsGRPC() {
+		lines = append(lines, "# curl cannot send the requests in comments, so the answers can differ. nacos-tck sends all of them.")
+	}
+	if len(d.Setup) > 0 {
+		lines = slices.Concat(lines, []string{"# The set-up. Its data stays on the server."}, d.Setup)
+	}
+	lines = slices.Concat(lines, []string{"# The case: " + d.Case}, d.Requests)
+
+	for i := range lines {
+		lines[i] = plaintext.Line(lines[i])
+	}
+	return lines
+}
