@@ -163,7 +163,7 @@ func withoutOtherClusters(t *trace.Trace, item trace.Item, beats []*trace.Event)
 
 	isRegistered := map[string]bool{}
 	for _, e := range t.Requests(0, trace.Add, item) {
-		isRegistered[e.Actions[0].Instance.Cluster] = true
+		isRegistered[e.Actions[0].Cluster] = true
 	}
 	return trace.Filter(beats, func(e *trace.Event) bool { return isRegistered[e.Actions[0].Cluster] })
 }

@@ -122,7 +122,7 @@ type Action struct {
 	Item Item `json:"item"`
 	// Instance has the fields of a request for an instance. It is nil for a light heartbeat.
 	Instance *adapter.Instance `json:"instance,omitempty"`
-	// Cluster is the cluster that a heartbeat names. Logs up to release 0.6.0 lack it.
+	// Cluster is the cluster of the instance, also for a light heartbeat. Logs up to release 0.6.0 lack it.
 	Cluster string `json:"cluster,omitempty"`
 	// MD5 is the checksum of a listener.
 	MD5 string `json:"md5,omitempty"`
@@ -184,7 +184,7 @@ func actionsOf(recorded []refserver.Action) []Action {
 		}
 
 		actions[i] = Action{Verb: meaning.verb, Item: item, Instance: instance, MD5: a.MD5, Effect: a.Effect, Reason: a.Reason}
-		if meaning.verb == Beat && a.Instance != nil {
+		if a.Instance != nil {
 			actions[i].Cluster = a.Instance.Cluster
 		}
 	}
