@@ -209,6 +209,28 @@ func TestBenchPair(t *testing.T) {
 	}
 }
 
+// TestAdviceForAPairWorks begins with a gRPC port and a login for both servers, and follows each error.
+func TestAdviceForAPairWorks(t *testing.T) {
+	t.Parallel()
+	open := refserver.RunT(t)
+	guarded := refserver.RunT(t, refserver.WithAuthentication(refserver.PasswordAuthentication("s3cret")))
+	args := []string{
+		"bench", "pair", smallScenario(t, "query/http"), "--turns=10", "--duration=1s", "--rate=50", patient,
+		"--user=nacos", "--password=s3cret", "--b=http://" + guarded.Addr(),
+	}
+
+	for _, step := range []struct{ flag, says string }{
+		{"--a=http://" + open.GRPCAddr(), "probably " + open.Addr()},
+		{"--a=http://" + open.Addr(), "add --b-login"},
+		{"--b-login", "Verdict: "},
+	} {
+		args = append(args, step.flag)
+		if r := run(t, args...); !strings.Contains(r.stdout+r.stderr, step.says) {
+			t.Fatalf("%s: expected %q, found %s%s", step.flag, step.says, r.stdout, r.stderr)
+		}
+	}
+}
+
 // TestBenchWithOfficialClient: the Go client of Nacos sends the same registrations.
 func TestBenchWithOfficialClient(t *testing.T) {
 	t.Parallel()

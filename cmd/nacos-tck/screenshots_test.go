@@ -3,7 +3,10 @@
 package main
 
 import (
+	"bytes"
+	"compress/gzip"
 	"context"
+	"encoding/json"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -23,9 +26,13 @@ import (
 const (
 	imageFolder   = "../../docs/images"
 	maxImagesSize = 700_000
+
+	// storedChanges is the report behind the picture of the README. The run in the directory of changesVariable replaces it.
+	storedChanges   = "testdata/pull-request.json.gz"
+	changesVariable = "NACOS_TCK_CHANGES"
 )
 
-// TestScreenshots renews the pictures of the guides from runs on reference servers. Each is a subtest, for -run.
+// TestScreenshots renews the pictures of the guides from runs on reference servers, and from a stored report. Each is a subtest, for -run.
 func TestScreenshots(t *testing.T) {
 	NewWithT(t).Expect(os.MkdirAll(imageFolder, 0o755)).To(Succeed())
 	t.Run("conformance", func(t *testing.T) {
@@ -41,6 +48,7 @@ func TestScreenshots(t *testing.T) {
 		photographReport(t, filepath.Join(runs, string(behaviour.Line20)), "conformance")
 		photographRun(t, "merged", append([]string{"report", "merge"}, merged...)...)
 	})
+	t.Run("changes", photographChanges)
 	t.Run("chaos", func(t *testing.T) { photographRun(t, "chaos", "chaos", "run", "kill") })
 	t.Run("bench", func(t *testing.T) { photographRun(t, "bench", "bench", "--rate=300", "--duration=20s") })
 	t.Run("status", func(t *testing.T) {
@@ -61,6 +69,46 @@ func TestScreenshots(t *testing.T) {
 		size += info.Size()
 	}
 	NewWithT(t).Expect(size).To(BeNumerically("<", maxImagesSize), "everybody who imports the module downloads the pictures")
+}
+
+// photographChanges renders the stored report with today's page, because its run needs real servers.
+func photographChanges(t *testing.T) {
+	g := NewWithT(t)
+	if folder := os.Getenv(changesVariable); folder != "" {
+		storeChanges(g, folder)
+	}
+
+	packed, err := os.ReadFile(storedChanges)
+	g.Expect(err).NotTo(HaveOccurred())
+	text, err := gzip.NewReader(bytes.NewReader(packed))
+	g.Expect(err).NotTo(HaveOccurred())
+
+	var stored reports.Run
+	g.Expect(json.NewDecoder(text).Decode(&stored)).To(Succeed())
+
+	out := t.TempDir()
+	g.Expect(reports.Save(out, &stored)).To(Succeed())
+	photographReport(t, out, "changes")
+}
+
+// storeChanges keeps a report without its largest parts, which the first screen does not show.
+func storeChanges(g Gomega, folder string) {
+	report, err := reports.ReadRun(folder)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(report.Baseline).NotTo(BeNil(), "expected the --out of a conformance run with --baseline")
+
+	report.Command = "nacos-tck conformance --dist pull-request.zip --baseline main" // without local paths
+	for i, c := range report.Checks {
+		if c.Expectation.Status == reports.Expected {
+			report.Checks[i].Evidence = nil
+		}
+	}
+
+	var packed bytes.Buffer
+	text := gzip.NewWriter(&packed)
+	g.Expect(json.NewEncoder(text).Encode(report)).To(Succeed())
+	g.Expect(text.Close()).To(Succeed())
+	g.Expect(os.WriteFile(storedChanges, packed.Bytes(), 0o644)).To(Succeed())
 }
 
 func photographRun(t *testing.T, name string, command ...string) {

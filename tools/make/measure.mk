@@ -1,4 +1,4 @@
-# Benchmarks and fuzzing.
+# Benchmarks, fuzzing, and the picture of the README.
 
 .PHONY: bench
 bench: ## Run all benchmarks
@@ -37,3 +37,7 @@ fuzz: ## Run every fuzz target for FUZZTIME (30s) each
 			$(GO) test -run '^$$' -fuzz "^$$target$$" -fuzztime $(FUZZTIME) $$package; \
 		done; \
 	done
+
+.PHONY: readme-picture
+readme-picture: ## Renew only the README's picture, from its stored report; RUN, the --out of a run with --baseline, replaces that report
+	NACOS_TCK_CHANGES='$(abspath $(RUN))' $(GO) test -count=1 -tags screenshots -run TestScreenshots/changes ./cmd/nacos-tck
