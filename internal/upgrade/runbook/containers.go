@@ -42,6 +42,11 @@ func (h hop) resumeRollouts(image string) string {
 	return when(h.Platform == StatefulSet, "resume_rollouts "+image+" "+h.checkHealth())
 }
 
+// withProbes returns the call of a function for the probes of a StatefulSet, or "".
+func (h hop) withProbes(function string) string {
+	return when(h.Platform == StatefulSet, fmt.Sprintf("%s %d", function, h.number))
+}
+
 // startContainer returns the commands that start the stopped node, and wait for all nodes.
 func (h hop) startContainer(image string) string {
 	return chain("start_container", "await_container "+image+" "+h.checkHealth())
@@ -50,8 +55,8 @@ func (h hop) startContainer(image string) string {
 func (h hop) replaceContainers() *step {
 	s := h.stepForNodes("Replace")
 	h.explainDefinition(s)
-	s.say("The command checks all that it can, and tries the new image as a single server. Only then does it stop a node, save its data in "+
-		"`$WORK`, and start the new image on that data. %s", h.describeReplacement())
+	s.say("The command checks all that it can, and tries the new image as a single server with your local settings. "+
+		"Only then does it stop a node, save its data in `$WORK`, and start the new image on that data. %s", h.describeReplacement())
 
 	check := s.define(h.function("check_node"),
 		`runs_image "$OLD"`,
@@ -64,10 +69,11 @@ func (h hop) replaceContainers() *step {
 		check,
 		fmt.Sprintf(`can_save_data "before-%d.$NODE.tar"`, h.number),
 		when(h.Platform == StatefulSet, "keeps_data"+when(h.IsCluster, " in-cluster")),
+		h.withProbes("save_probes"),
 		`define_node "$NEW"`+when(h.javaOptions() != "", " "+shellWord(h.javaOptions())),
 		when(h.needsSecrets(), "check_variables "+h.name("secrets")),
 		when(h.startsAskingAdmins(), "check_admin_variable"),
-		"try_image "+h.newVersion+" "+h.name("trial"),
+		fmt.Sprintf("try_image %s %s %d", h.newVersion, portProperty(h.To), h.number),
 		check,
 		when(h.needsPreparation(), "prepare_cluster "+h.newVersion),
 		when(h.leavesRaftLogs(h.From, h.To) && !h.needsPreparation(), "at_all_nodes write_raft_snapshot"),
@@ -91,7 +97,7 @@ func (h hop) explainDefinition(s *step) {
 	} else {
 		s.say("The command sets the update strategy `OnDelete`, and gives the template the image `$NEW`%s. Until the restart in %d.5, an init "+
 			"container holds each new pod until the command has prepared its data. If Kubernetes replaces a pod meanwhile, put that pod "+
-			"first in `NAMES`, and paste the block again.", options, h.number)
+			"first in `NAMES`, and paste the block again. Change probes only when the command asks; a rollback restores them.", options, h.number)
 	}
 
 	if h.needsSecrets() {
@@ -141,6 +147,7 @@ func (h hop) returnContainers(s *step) {
 	stop := s.define(h.function("return_node"),
 		when(h.changesMode(), "at_all_nodes double_write_is_open"),
 		`define_node "$OLD"`,
+		h.withProbes("restore_probes"),
 		"verified "+h.name("rollback"),
 		when(h.leavesRaftLogs(h.To, h.From), "try_raft_snapshots"),
 		`stop_container "$OLD"`,
@@ -167,6 +174,7 @@ func (h hop) stopForBackups(s *step) {
 	h.runAtEachNode(s, s.define(h.function("stop_for_backups"),
 		"require "+h.name("may-go-back"),
 		`define_node "$OLD"`,
+		h.withProbes("restore_probes"),
 		"verified "+h.name("rollback"),
 		`stop_container "$OLD"`), "stopped-for-backups")
 }

@@ -146,3 +146,13 @@ volumes:
 	c.stops("define_node new -Dsecond", "lacks -Dsecond")
 	c.stops("NODE=ab; define_node new", "Expected the image new for ab in your Compose file, found old")
 }
+
+func TestTheProbesOfAStatefulSetMustPassInTheTrial(t *testing.T) {
+	c := newContainers(t, runbook.StatefulSet)
+	c.setup += `in_trial() { grep -q 'url = served'; }; template_field() { echo '{"httpGet":{}}'; }; settings='#probe a served :1/a'` + "\n"
+
+	c.passes("check_probes 1")
+	c.stops("settings=\"$settings\n#probe b gone :1/b\"; check_probes 1", "does not answer the b (:1/b)")
+	c.stops("TRIAL=skip; try_image 3.0.3 port 1", "enter: verified 1-probes")
+	c.passes("verified 1-probes; TRIAL=skip; try_image 3.0.3 port 1")
+}

@@ -259,6 +259,22 @@ func TestNoNodeIsStoppedBeforeItsSuccessorHasStarted(t *testing.T) {
 	c.set(0, operator.Variables{"NEW_HEAP": "4096", "WAIT": "1"})
 	c.refuses(0, replace, "A trial of Nacos 2.5.1 has not started")
 
+	// The trial gets the local settings, and nothing else from the properties or from the start script.
+	conf := c.file(0, "2.5.1", "conf/application.properties")
+	carried := c.read(conf)
+	script := c.file(0, "2.5.1", "bin/startup.sh")
+	c.write(script, "export DB_URL=production; JAVA_OPT=\"$JAVA_OPT -javaagent:production\"\n"+c.read(script))
+	c.enter(0, "wait_for() ( case $1 in trial_token | publish_in_trial) \"$@\" ;; *) until \"$@\"; do sleep 1; done ;; esac )")
+	c.set(0, operator.Variables{"JAVA_OPT": option})
+	for line, message := range map[string]string{
+		"nacos.core.auth.plugin.nacos.token.expire.seconds=0": "Nobody can log in", "nacos.config.retention.days=0": "cannot publish",
+	} {
+		c.write(conf, carried+"db.url.0=production\nnacos.core.auth.enabled=true\n"+line)
+		c.refuses(0, command("try_start 2.5.1 server.port"), message)
+	}
+	c.write(conf, carried)
+	c.enter(0, `. "$WORK/functions.sh"`)
+
 	c.write(c.dir+"/no gRPC", "")
 	c.set(0, operator.Variables{"JAVA_OPT": option + " -Ddb.url.0=production", "SPRING_DATASOURCE_URL": "production", "WAIT": "60"})
 	c.stops(0, replace, "may list old weights")

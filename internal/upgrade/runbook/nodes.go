@@ -47,8 +47,8 @@ func (h hop) replace() *step {
 	s.say("Unpack the new release to `$NEW`. Carry over your changes of `bin/startup.sh`, and put releases of your plugins that fit " +
 		"the new version into `$NEW/plugins`. The command appends your old properties to the shipped ones, so yours decide.")
 	prepare := h.prepareNode(s)
-	s.say("The command checks all that it can, compares the sizes of the heap, and tries the new version as a single server in a "+
-		"temporary folder. Only then does it stop the node, and start the new version on a copy of the data. %s", h.describeReplacement())
+	s.say("The command checks all that it can, compares the sizes of the heap, and tries the new version as a single server with "+
+		"your local settings. Only then does it stop the node, and start the new version on a copy of the data. %s", h.describeReplacement())
 
 	check := s.define(h.function("check_node"),
 		`is_unused && has_room "$OLD" "$NEW"`,

@@ -142,6 +142,7 @@ func (h hop) afterRollback() *step {
 		"withdraw "+h.name("compared")+" "+h.name("done"),
 		"wait_for at_all_nodes runs_version "+h.oldVersion,
 		"wait_for "+h.checkHealth(),
+		h.withProbes("restore_probes"),
 		h.resumeRollouts(`"$OLD"`),
 		when(upgrade.MayHideUpdates(h.From), `{ tck upgrade repair --target "$NODES" || echo "WARNING: the repair has failed."; }`),
 		h.compare("back")))

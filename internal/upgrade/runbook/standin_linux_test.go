@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"net"
 	"net/http"
 	"os"
 	"os/signal"
@@ -19,13 +20,20 @@ import (
 	"github.com/magiconair/properties"
 
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// TestMain makes this program a node if testdata/startup.sh has started it.
+// TestMain makes this program a node if testdata/startup.sh has started it. It also filters the settings for testdata/bin/nacos-tck.
 func TestMain(m *testing.M) {
 	if at := slices.Index(os.Args, "-jar"); at >= 0 {
 		runStandIn(filepath.Join(os.Args[at+1], "..", ".."))
+	}
+	if at := slices.Index(os.Args, "--trial-settings"); at >= 0 {
+		if err := runbook.WriteTrialSettings(os.Stdout, os.Stdin, os.Args[at-1]); err != nil {
+			log.Fatal(err)
+		}
+		return
 	}
 	os.Exit(m.Run())
 }
@@ -59,8 +67,9 @@ func runStandIn(home string) {
 	if needed := n.read("bin/needs"); needed != "" && !slices.Contains(os.Args, needed) {
 		log.Fatal("InaccessibleObjectException")
 	}
-	if isTrial := strings.Contains(home, "nacos-trial"); isTrial && strings.Contains(fmt.Sprint(os.Args, os.Environ()), "production") {
-		log.Fatal("the trial has got the database of the operator")
+	given := fmt.Sprint(os.Args, os.Environ(), n.read("conf/application.properties"))
+	if n.isTrial() && (strings.Contains(given, "production") || strings.Contains(given, "own-")) {
+		log.Fatal("the trial has got the database or a secret of the operator")
 	}
 	if n.read("fails") != "" {
 		log.Fatal("Startup errors")
@@ -81,7 +90,12 @@ func runStandIn(home string) {
 	}
 	conf := properties.MustLoadFile(filepath.Join(home, "conf", "application.properties"), properties.ISO_8859_1)
 	server := &http.Server{Addr: conf.MustGetString("server.address") + ":" + conf.MustGetString(port), Handler: n.routes()}
-	go func() { log.Print(server.ListenAndServe()) }()
+	listener, err := net.Listen("tcp", server.Addr)
+	if err != nil {
+		log.Fatal(err)
+	}
+	go server.Serve(listener)
+	log.Print("Nacos started successfully")
 
 	<-stop
 	for n.read("hangs") != "" {
@@ -91,6 +105,12 @@ func runStandIn(home string) {
 	time.Sleep(100 * time.Millisecond) // like Nacos, it writes files after its port has closed
 	n.note("stop")
 	os.Exit(0)
+}
+
+func (n *standIn) isTrial() bool { return strings.Contains(filepath.Base(n.home), "trial") }
+
+func (n *standIn) hasSetting(text string) bool {
+	return strings.Contains(n.read("conf/application.properties"), text)
 }
 
 func (n *standIn) api() *api.Version {
@@ -134,19 +154,38 @@ func (n *standIn) routes() http.Handler {
 	}
 	secured := func(route api.Request, answer func(*http.Request) any) {
 		open(route, func(r *http.Request) any {
-			if os.Getenv("NEEDS_LOGIN") == "true" && !strings.Contains(n.home, "nacos-trial") && r.Header.Get("Authorization") != "Bearer "+token {
+			needsLogin := os.Getenv("NEEDS_LOGIN") == "true" || n.hasSetting("auth.enabled=true")
+			if needsLogin && r.Header.Get("Authorization") != "Bearer "+token {
 				return nil
 			}
 			return answer(r)
 		})
 	}
 
-	open(v.Login("", ""), func(r *http.Request) any {
-		if r.PostFormValue("password") != password {
-			return nil
-		}
-		return object{"accessToken": token}
-	})
+	at := func(path string) (route api.Request) {
+		route.Path = path
+		return route
+	}
+	for _, path := range []string{"/v1/auth", "/v1/auth/users", "/v3/auth/user"} {
+		open(at(path+"/admin"), func(r *http.Request) any {
+			n.write("password", r.PostFormValue("password"))
+			return "ok"
+		})
+		open(at(path+"/login"), func(r *http.Request) any {
+			if r.PostFormValue("password") != cmp.Or(n.read("password"), password) || n.hasSetting("expire.seconds=0") {
+				return nil
+			}
+			return object{"accessToken": token}
+		})
+	}
+	for _, path := range []string{"/v1/cs/configs", "/v3/admin/cs/config"} {
+		secured(at(path), func(r *http.Request) any {
+			if r.Method == http.MethodPost && !n.hasSetting("retention.days=0") {
+				n.write("content", r.PostFormValue("content"))
+			}
+			return n.read("content")
+		})
+	}
 	open(v.GetState(), func(*http.Request) any { return object{"version": n.version} })
 	open(v.GetReadiness(), func(*http.Request) any { return "ok" })
 	secured(v.GetMetrics(), func(*http.Request) any { return object{"status": cmp.Or(n.read("status"), "UP")} })
@@ -170,10 +209,8 @@ func (n *standIn) routes() http.Handler {
 		return "ok"
 	})
 
-	switches := api.Request{}
-	switches.Path = "/v1/ns/operator/switches"
 	secured(api.GetUpgradeMetrics(), func(*http.Request) any { return object{"upgraded": !n.clusterHas("in 1.x mode")} })
-	secured(switches, func(r *http.Request) any {
+	secured(at("/v1/ns/operator/switches"), func(r *http.Request) any {
 		if r.Method == http.MethodPut && r.FormValue("entry") == "doubleWriteEnabled" && r.FormValue("value") == "false" {
 			os.WriteFile(filepath.Join(n.cluster, "double write is closed"), nil, 0o644)
 		}

@@ -118,7 +118,7 @@ func (h hop) checkAgain() *step {
 		h.compare("done")))
 
 	if h.Platform == StatefulSet {
-		s.say("The StatefulSet has its update strategy again. **Put the image and `JAVA_OPT` into your manifest or the values of your " +
+		s.say("The StatefulSet has its update strategy again. **Put the image, the probes and `JAVA_OPT` into your manifest or the values of your " +
 			"chart now**, or their next use would start the old version.")
 	}
 

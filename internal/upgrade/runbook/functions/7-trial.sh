@@ -15,20 +15,36 @@ free_port() (
   fail "Found no free ports between 21000 and 23999."
 )
 
-# Prints a temporary folder with the scripts of NEW, and without its jar and its properties.
+# Prints a temporary folder that only you can read, with the scripts of NEW, and without its jar and its properties. The start script
+# would write its options, which can have secrets, to the two logs.
 new_trial_folder() (
-  trial=$(mktemp -d "${TMPDIR:-/tmp}/nacos-trial.XXXXXX") && mkdir "$trial/conf" "$trial/target" && cp -RL "$NEW/bin" "$trial/" ||
+  trial=$(mktemp -d "${TMPDIR:-/tmp}/nacos-trial.XXXXXX") && mkdir "$trial/conf" "$trial/target" "$trial/logs" &&
+    ln -s /dev/null "$trial/logs/start.out" && ln -s /dev/null "$trial/logs/startup.log" && cp -RL "$NEW/bin" "$trial/" ||
     fail "Cannot write to ${TMPDIR:-/tmp}. Export TMPDIR."
-  find "$NEW/conf/." -maxdepth 1 \( -name '*.xml' -o -name '*.sql' \) -exec cp -L -t "$trial/conf" {} +
+  find "$NEW/conf/." -maxdepth 1 -name '*.sql' -exec cp -L -t "$trial/conf" {} +
   echo "$trial"
 )
 
-# Demands that the start script of NEW sets the heap of the running node. Without a jar, that script starts nothing.
+# Prints the command and the variables that the start script of the trial would give to nohup, each ended by a zero byte.
+start_records() (
+  use_java
+  cd "$trial" >/dev/null || exit
+  timeout 60 bash -c 'nohup() { printf "@argument=%s\0" "$@" >&3; cat /proc/self/environ >&3; }; trap wait EXIT; . "$0"' \
+    "$trial/bin/startup.sh" ${START-} 3>&1 </dev/null >/dev/null 2>&1
+  exit 0
+)
+
+# Prints that command, one word on each line.
+start_command() (
+  start_records | tr '\n\0' ' \n' | sed -n 's/^@argument=//p' | grep '^' ||
+    fail "Expected $NEW/bin/startup.sh to start Java with nohup, as the official script does. Check it, JAVA_HOME and START."
+)
+
+# Demands that the start script of NEW sets the heap of the running node.
 check_heap() (
   process=$(the_process "$OLD") && trial=$(new_trial_folder) || exit
   old=$(tr '\0' ' ' <"/proc/$process/cmdline" | heap_in)
-  use_java
-  new=$(cd "$trial" >/dev/null && timeout 60 bash -x "$trial/bin/startup.sh" ${START-} </dev/null 2>&1 | grep -e ' -jar ' | heap_in)
+  new=$(start_command | tr '\n' ' ' | heap_in)
   rm -rf "$trial"
 
   [ "$new" = "$old" ] || [ "${new:-default}" = "${NEW_HEAP-}" ] ||
@@ -36,43 +52,139 @@ check_heap() (
       "'-Xms4g -Xmx4g -Xmn2g'; before that, edit $NEW/bin/startup.sh. To accept the new size, enter NEW_HEAP=${new:-default}."
 )
 
-# trial_properties PORT prints the properties of a single server that knows no other system.
-trial_properties() (
-  secret=$(head -c 48 /dev/urandom | base64)
-  printf '%s\n' server.address=127.0.0.1 nacos.inetutils.ip-address=127.0.0.1 "nacos.console.port=$(($1 + 1))" \
+# Prints a script that prints the files of settings in its working folder.
+file_records_script() (
+  printf '%s\n' 'for file in conf/application*.properties conf/application*.y*ml init.d/custom.properties; do' \
+    '  [ ! -f "$file" ] || { printf "@file/%s=" "$file" && cat "$file" && printf "\0"; } || exit' 'done'
+)
+
+# Prints all that the new node will start with. This has secrets, so it only ever goes into a pipe.
+node_records() (
+  start_records && cd "$NEW" >/dev/null && sh -c "$(file_records_script)"
+)
+
+# trial_settings VERSION PORT_PROPERTY PORT prints the properties of the trial: your local settings with random secrets, and those of a
+# single server that knows no other system.
+trial_settings() (
+  { node_records && printf '@end=\0'; } | nacos-tck upgrade check --to "$1" --trial-settings ||
+    fail "Cannot read the settings for the trial. Remove the cause above. nacos-tck must be as new as this runbook."
+  printf '%s\n' "$2=$3" "nacos.console.port=$(($3 + 1))" server.address=127.0.0.1 nacos.inetutils.ip-address=127.0.0.1 \
     spring.datasource.platform=derby spring.sql.init.platform=derby nacos.plugin.datasource-dialect.type=derby \
-    db.num=0 db.pool.config.connectionTimeout=120000 \
-    nacos.core.auth.enabled=false nacos.core.auth.admin.enabled=false nacos.core.auth.console.enabled=false \
-    "nacos.core.auth.plugin.nacos.token.secret.key=$secret" "nacos.plugin.auth.nacos.token.secret.key=$secret" \
-    nacos.core.auth.server.identity.key=trial "nacos.core.auth.server.identity.value=$secret"
+    db.num=0 db.pool.config.connectionTimeout=120000 nacos.core.auth.system.type=nacos nacos.plugin.auth.type=nacos server.tomcat.basedir=./work
+)
+
+# Prints the comments of one kind in the settings of the trial, and fails if there is none.
+trial_comments() (
+  printf '%s\n' "$settings" | sed -n "s/^#$1 *//p" | grep '^'
 )
 
 # Prints those options of Java on the input that name no port, file or database of the running node.
 trial_options() (
-  grep -oE -e '--add-(opens|exports|modules)[ =]+[^ ]+|--illegal-access=[^ ]+|-XX:([+-][A-Za-z0-9]+|TieredStopAtLevel=.)' | tr '\n' ' '
+  tr '\n' ' ' | sed -E 's/(--add-[a-z]+) +/\1=/g' | tr ' ' '\n' | grep -v ManagementServer | grep -xE \
+    -e '(--add-(opens|exports|modules)|--illegal-access|-Djava\.ext\.dirs|-Dfile\.encoding)=[-A-Za-z0-9_.,:/=]+' \
+    -e '-XX:([+-][A-Za-z0-9]+|TieredStopAtLevel=.)' | tr '\n' ' '
 )
 
-# start_trial FOLDER PORT_PROPERTY PORT starts NEW without the variables and the properties of the running node.
+# Starts the jar of NEW with the Java of its start script. The script itself may name the database, an agent or a port, so the trial gets
+# only the harmless options of that script, and none of its variables.
 start_trial() (
-  { trial_properties "$3" && echo "$2=$3"; } >"$1/conf/application.properties" &&
-    ln -s "$(readlink -f "$NEW/target/nacos-server.jar")" "$1/target/" || exit
-  [ ! -d "$NEW/plugins" ] || ln -s "$(readlink -f "$NEW/plugins")" "$1/plugins" || exit
-  [ -O "$NEW" ] || chown -hR "$(stat -L -c %U "$NEW")" "$1" || exit
+  umask 077
+  words=$(start_command) && printf '%s\n' "$settings" >"$trial/conf/application.properties" &&
+    ln -s "$(readlink -f "$NEW/target/nacos-server.jar")" "$trial/target/" || exit
+  [ ! -d "$NEW/plugins" ] || ln -s "$(readlink -f "$NEW/plugins")" "$trial/plugins" || exit
+  [ -O "$NEW" ] || chown -hR "$(stat -L -c %U "$NEW")" "$trial" || exit
 
-  options=$(printf '%s ' "${JAVA_OPT-}" "${JAVA_TOOL_OPTIONS-}" "${JDK_JAVA_OPTIONS-}" "${_JAVA_OPTIONS-}" | trial_options)
-  for name in $(env | sed -nE 's/^((SPRING|NACOS|SERVER|DB|MYSQL|CUSTOM_NACOS|JAVA_OPT|JAVA_TOOL|JDK_JAVA)_[A-Za-z0-9_]*)=.*/\1/p'); do
-    unset "$name"
-  done
+  set -- env -i "PATH=$PATH" "LANG=${LC_ALL:-${LANG-}}" "LD_LIBRARY_PATH=${LD_LIBRARY_PATH-}" "$(printf '%s\n' "$words" | sed -n 1p)"
+  [ -O "$NEW" ] || set -- runuser -u "$(stat -L -c %U "$NEW")" -- "$@"
+  [ -n "$(printf '%s\n' "$words" | sed -n 2p)" ] || set -- "$@" '' # Java fails on this word of the script of 2.0.3
+  options=$(printf '%s ' "${JAVA_TOOL_OPTIONS-}" "${JDK_JAVA_OPTIONS-}" "$words" "${_JAVA_OPTIONS-}" | trial_options)
 
-  # _JAVA_OPTIONS overrides the start script. If memory runs out, the kernel must end the trial and not the node.
-  export JAVA_OPT="$options"
-  export _JAVA_OPTIONS="-Xms128m -Xmx512m -Xmn128m -Duser.home=$1 $(sed -e '/auth/d' -e 's/^/-D/' "$1/conf/application.properties" | tr '\n' ' ')"
+  # If memory runs out, the kernel must end the trial and not the node.
   echo 1000 2>/dev/null >|/proc/self/oom_score_adj
-  START='-m standalone'
-  run_start_script "$1"
+  cd "$trial" >/dev/null || exit
+  setsid "$@" $options -Xms128m -Xmx512m -Xmn128m -Dnacos.standalone=true "-Dnacos.home=$trial" "-Duser.home=$trial" \
+    -Dnacos.remote.grpc.listen.ip=127.0.0.1 "-Dloader.path=$trial/plugins,$trial/plugins/health,$trial/plugins/cmdb,$trial/plugins/selector" \
+    -jar "$trial/target/nacos-server.jar" "--spring.config.additional-location=file:$trial/conf/" </dev/null >"$trial/trial.log" 2>&1 &
 )
 
-# try_start VERSION PORT_PROPERTY shows that NEW starts with the Java of this shell: as a single server, in a temporary folder.
+# Runs a command where it reaches the trial.
+in_trial() (
+  "$@"
+)
+
+trial_log() (
+  cat "$trial/trial.log"
+)
+
+trial_has_ended() (
+  has_ended "$trial"
+)
+
+# Passes when the log of the trial says that all of Nacos has started.
+trial_has_started() (
+  trial_log 2>&1 | grep -aqE 'Nacos (Console )?started successfully'
+)
+
+# Passes when the trial has started, or has ended.
+trial_is_decided() (
+  trial_has_started || trial_has_ended || fail "The trial has not started."
+)
+
+# ask_trial METHOD URL [FORM] passes all on the input, so the list of processes shows no password and no token.
+ask_trial() (
+  printf '%s\n' "request = $1" "url = $2" ${3:+"data = $3"} ${token:+"header = \"Authorization: Bearer $token\""} |
+    in_trial curl -q -sfg --noproxy '*' --max-time 30 -K - 2>/dev/null
+)
+
+# Prints the token that the administrator of the trial gets for a password.
+trial_token() (
+  ask_trial POST "$users/login" "username=nacos&password=$1" | json_text accessToken | grep . || fail "The trial has refused the login."
+)
+
+# Gives the administrator of the trial a password. Before 2.4, that account exists with a published password.
+set_trial_password() (
+  ask_trial POST "$users/admin" "password=$1" >/dev/null && exit
+  token=$(trial_token nacos 2>/dev/null)
+  ask_trial PUT "$users" "username=nacos&newPassword=$1" >/dev/null
+)
+
+# Publishes a configuration at the trial, and reads it.
+publish_in_trial() (
+  name='dataId=trial&group=trial&groupName=trial'
+  ask_trial POST "$configs" "$name&content=tried" >/dev/null && ask_trial GET "$configs?$name" | grep -q tried ||
+    fail "The trial has not kept a configuration."
+)
+
+# Ends with the log of the trial, and with what the trial has not done.
+fail_trial() (
+  { trial_log | tail -n 10; trial_log | grep -a '^Caused by' | tail -n 3; } | cut -c 1-300 >&2
+  fail "$1; the lines above are from its log. The node still runs. Correct the setting that the log names. Or take another Java, or add" \
+    "what the log asks for to JAVA_OPT, such as --add-opens=java.base/java.io=ALL-UNNAMED."
+)
+
+# prove_trial VERSION URL demands that the trial starts, accepts a login if your settings ask for one, and keeps a configuration.
+prove_trial() (
+  case $1 in
+    [12].*) users=$2/v1/auth/users configs=$2/v1/cs/configs ;;
+    *) users=$2/v3/auth/user configs=$2/v3/admin/cs/config ;;
+  esac
+  wait_for trial_is_decided && trial_has_started || fail_trial "A trial of Nacos $1 has not started" || exit
+
+  unset token password # your shell may export these names
+  password=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
+  set_trial_password "$password"
+
+  # Nacos loads accounts and roles every 15 s.
+  [ "${WAIT:-300}" -lt 45 ] || WAIT=45
+  if trial_comments login >/dev/null; then
+    wait_for trial_token "$password" && token=$(trial_token "$password") || fail_trial "Nobody can log in at a trial of Nacos $1" || exit
+  fi
+
+  wait_for publish_in_trial || fail_trial "A trial of Nacos $1 cannot publish" || exit
+  echo "OK: with your settings, Nacos $1 starts${token:+, accepts a login} and publishes"
+)
+
+# try_start VERSION PORT_PROPERTY tries NEW with your local settings: as a single server, in a temporary folder.
 try_start() (
   free=$(awk '/^MemAvailable:/ { print int($2 / 1024) }' /proc/meminfo)
   [ "${free:-1000}" -ge 800 ] || [ "${TRIAL-}" = skip ] ||
@@ -83,12 +195,11 @@ try_start() (
   trap 'kill -9 $(node_processes "$trial") 2>/dev/null; wait_for has_ended "$trial"; rm -rf "$trial"' EXIT
   trap 'exit 1' HUP INT TERM
 
-  URL=http://127.0.0.1:$port/nacos ADMIN=
-  if start_trial "$trial" "$2" "$port" && await_process "$trial" && wait_for is_ready_or_ended "$trial" && is_ready "$URL" 2>/dev/null; then
-    echo "OK: Nacos $1 starts with this Java and this start script"
-  else
-    { tail -n 10 "$trial"/logs/start*; grep -h '^Caused by' "$trial"/logs/start* | tail -n 3; } >&2
-    fail "A trial of Nacos $1 has not started; the lines above are from its log. The node still runs. Export another JAVA_HOME, or add what" \
-      "the log asks for to JAVA_OPT, such as --add-opens=java.base/java.io=ALL-UNNAMED."
-  fi
+  settings=$(trial_settings "$1" "$2" "$port") && trial_comments say && start_trial || exit
+  wait_for trial_has_begun && prove_trial "$1" "http://127.0.0.1:$port/nacos"
+)
+
+# Passes when the process of the trial exists, or has left a log.
+trial_has_begun() (
+  [ -s "$trial/trial.log" ] || ! has_ended "$trial" || fail "Java has not started."
 )

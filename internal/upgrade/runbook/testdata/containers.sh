@@ -17,7 +17,7 @@ at_all_nodes() { [ "$1" != is_healthy_member ] || [ -z "$(find "$WORK/nodes" -na
 try_image() { [ "$TRIAL" != fails ] || (fail "The trial has not started."); }
 is_held() { false; }
 for name in check_platform has_tck in_node keeps_data define_node prepare_cluster node_log repair_container resume_rollouts tck \
-  try_raft_snapshots check_plan; do
+  try_raft_snapshots check_plan save_probes; do
   eval "$name() { :; }"
 done
 save_snapshot() { :; }

@@ -41,10 +41,6 @@ node_log() (
   id=$(container) && docker logs --tail 20 "$id" 2>&1
 )
 
-machine() (
-  docker info --format '{{.Name}}'
-)
-
 # Compose makes no container by itself, so no container waits for the runbook.
 is_held() (
   exit 1
@@ -127,22 +123,23 @@ keep_data() (
   put_data "$@"
 )
 
-# Starts the trial without a network. If memory runs out, the kernel must end the trial and not the node.
+definition_records() (
+  printf '@name=%s\0@compose=' "$NODE" && compose config 2>/dev/null && printf '\0'
+)
+
+# Compose ends no container for a failed health check.
+check_probes() (
+  exit 0
+)
+
+# Starts an idle container without a network. If memory runs out, the kernel must end the trial and not the node.
 create_trial() (
-  trial_variables | docker run -d --name "$trial" --network none --hostname localhost --memory 1g --oom-score-adj 1000 \
-    --env-file /dev/stdin "$NEW" >/dev/null
-)
-
-trial_log() (
-  docker logs "$trial"
-)
-
-trial_has_ended() (
-  [ "$(docker inspect --format '{{.State.Running}}' "$trial")" = false ]
+  docker run -d --rm --name "$trial" --network none --hostname localhost --memory 1g --oom-score-adj 1000 \
+    --entrypoint sleep "$NEW" "$(trial_lifetime)" >/dev/null
 )
 
 in_trial() (
-  docker exec "$trial" "$@"
+  docker exec -i "$trial" "$@"
 )
 
 remove_trial() (

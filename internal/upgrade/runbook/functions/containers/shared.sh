@@ -126,40 +126,60 @@ check_admin_variable() (
     fail "The new node will ask administrators to log in. Set ADMIN and NACOS_TCK_PASSWORD, or turn that login off as described above."
 )
 
-# Prints the variables of a single server that knows no other system, one on each line.
-trial_variables() (
-  secret=$(head -c 48 /dev/urandom | base64)
-  printf '%s\n' MODE=standalone JVM_XMS=128m JVM_XMX=512m JVM_XMN=128m NACOS_SERVER_IP=127.0.0.1 \
-    "NACOS_AUTH_TOKEN=$secret" NACOS_AUTH_IDENTITY_KEY=trial "NACOS_AUTH_IDENTITY_VALUE=$secret" \
-    "JAVA_OPT=$(variable JAVA_OPT | trial_options)" \
-    "_JAVA_OPTIONS=$(trial_properties 8848 | sed -e '/secret\|identity/d' -e 's/^/-D/' | tr '\n' ' ')"
+# Prints all that the next container will start with: what the new image has, what the old container has, and the definition. This has
+# secrets, so it only ever goes into a pipe.
+node_records() (
+  script="cat /proc/self/environ && cd /home/nacos && $(file_records_script)"
+  if in_trial grep -qF init.d /home/nacos/bin/docker-startup.sh </dev/null 2>/dev/null; then
+    printf '@file/init.d/custom.properties=\0' # the new image still reads that file
+  fi
+  in_trial sh -c "$script" </dev/null && printf '@running=\0' && in_node sh -c "$script" && definition_records
 )
 
-# Passes when the log of the trial says that all of Nacos has started.
-trial_has_started() (
-  trial_log 2>&1 | grep -qE 'Nacos (Console )?started successfully'
+# Runs the start script of the image in a folder of its own, so that Nacos gets no file and no variable that was built into the image.
+# The settings come on the input. The script of Nacos 3 demands three variables, which these settings do not use.
+start_trial() (
+  printf '%s\n' "$settings" | in_trial sh -c '
+    umask 077 && mkdir -p /home/nacos/data/trial && cd /home/nacos/data/trial && mkdir conf init.d logs &&
+      cat >conf/application.properties && ln -s ../../target ../../plugins . && ln -s ../trial.log logs/start.out || exit
+    cp ../../conf/*.xml ../../conf/*.sql conf/ 2>/dev/null
+    {
+      env -i "PATH=$PATH" "LANG=$LANG" "JAVA=$JAVA" "JAVA_HOME=$JAVA_HOME" "BASE_DIR=$PWD" MODE=standalone NACOS_SERVER_IP=127.0.0.1 \
+        JVM_XMS=128m JVM_XMX=512m JVM_XMN=128m "JAVA_OPT=$1 -Duser.home=$PWD -Dnacos.remote.grpc.listen.ip=127.0.0.1" \
+        NACOS_AUTH_TOKEN=unused NACOS_AUTH_IDENTITY_KEY=unused NACOS_AUTH_IDENTITY_VALUE=unused bash ../../bin/docker-startup.sh
+      touch ended
+    } </dev/null >trial.log 2>&1 &' sh "$(variable JAVA_OPT | trial_options)" || fail "Cannot start Nacos in the trial of $NEW."
 )
 
-# Passes when the trial has started, or has ended.
-trial_is_decided() (
-  trial_has_started || trial_has_ended || fail "The trial has not started."
+trial_log() (
+  in_trial cat /home/nacos/data/trial/trial.log </dev/null
 )
 
-# try_image VERSION STEP shows, once for each machine, that NEW has that version and starts there as a single server.
+trial_has_ended() (
+  ! in_trial test ! -e /home/nacos/data/trial/ended </dev/null
+)
+
+# Prints the seconds after which the container of a trial ends by itself.
+trial_lifetime() (
+  echo $((2 * ${WAIT:-300} + 300))
+)
+
+# try_image VERSION PORT_PROPERTY STEP shows that NEW has that version, and tries it as a single server with the local settings of the node.
 try_image() (
-  [ "${TRIAL-}" != skip ] || exec echo "WARNING: the new version was not tried."
-  step=$2-$(machine) || exit
-  require "$step" 2>/dev/null && exit
+  settings=
+  if [ "${TRIAL-}" = skip ]; then
+    echo "WARNING: the new version was not tried."
+    check_probes "$3"
+    exit
+  fi
 
   trial=nacos-trial-$(od -An -N4 -tx4 /dev/urandom | tr -d ' ')
   trap 'remove_trial' EXIT
   trap 'exit 1' HUP INT TERM
-  create_trial || fail "Cannot start a trial of $NEW. Remove the cause above, or try the image elsewhere and enter TRIAL=skip."
+  create_trial && in_trial curl --version </dev/null >/dev/null ||
+    fail "Cannot start a trial of $NEW, or run curl in it. Remove the cause above, or try the image elsewhere and enter TRIAL=skip."
 
-  if wait_for trial_is_decided && trial_has_started; then
-    in_trial tail -c 1000000 /home/nacos/target/nacos-server.jar | jar_has_version "$1" "$NEW" && verified "$step"
-  else
-    trial_log 2>&1 | tail -n 20 >&2
-    fail "A trial of $NEW has not started; the lines above are from its log. The node still runs. Check NEW and JAVA_OPT."
-  fi
+  in_trial tail -c 1000000 /home/nacos/target/nacos-server.jar </dev/null | jar_has_version "$1" "$NEW" &&
+    settings=$(trial_settings "$1" "$2" 8848) && trial_comments say && start_trial &&
+    prove_trial "$1" http://127.0.0.1:8848/nacos && check_probes "$3"
 )

@@ -264,31 +264,94 @@ resume_rollouts() (
   patch_set "{\"spec\": {\"updateStrategy\": $(cat update-strategy.json)}}" && rm -f update-strategy.json
 )
 
-# Starts the trial on the machine of the node, without its labels, volumes and variables. A full machine refuses the pod.
+# Prints the template, and the ConfigMaps and Secrets that it names, as far as you may read them.
+definition_records() (
+  printf '@name=%s\0@statefulset=' "$CONTAINER" && set_field .spec.template.spec && printf '\0' || exit
+  object_records configmap $(set_field '..configMapKeyRef.name} {..configMapRef.name} {..configMap.name')
+  object_records secret $(set_field '..secretKeyRef.name} {..secretRef.name} {..secret.secretName')
+)
+
+# object_records KIND NAME...
+object_records() (
+  kind=$1
+  shift
+  for name in $(printf '%s\n' "$@" | sort -u); do
+    printf '@object='
+    kube get "$kind" "$name" -o json 2>/dev/null
+    printf '\0'
+  done
+)
+
+# Prints the probes of the template, one on each line.
+template_probes() (
+  for name in startupProbe livenessProbe readinessProbe; do
+    probe=$(template_field ".$name") || exit
+    printf '%s: %s,\n' "$name" "${probe:-null}"
+  done
+)
+
+# save_probes STEP keeps the probes of the old version for a rollback, once.
+save_probes() (
+  enter_work
+  umask 077
+  [ -s "before-$1.probes" ] || { probes=$(template_probes) && printf '%s\n' "$probes" >|"before-$1.probes"; } ||
+    fail "Cannot save the probes in $WORK."
+)
+
+# restore_probes STEP gives the template the saved probes. It first removes the present probes, because a patch would merge with them.
+restore_probes() (
+  enter_work
+  WORK=$PWD
+  [ -s "before-$1.probes" ] && [ "$(template_probes)" != "$(cat "before-$1.probes")" ] || exit 0
+  stop_rollouts || exit
+  for probes in "$(sed 's/:.*/: null,/' "before-$1.probes")" "$(cat "before-$1.probes")"; do
+    printf '%s\n' "spec: {template: {spec: {containers: [{" "$probes name: \"$CONTAINER\"}]}}}" | tr '\n' ' ' |
+      kube patch statefulset "${NODES#*/}" --patch-file /dev/stdin >/dev/null || fail "Cannot restore the probes in $PWD/before-$1.probes."
+  done
+  wait_for is_observed
+)
+
+# check_probes STEP demands that the trial answers the probes of the template. Otherwise Kubernetes would keep killing the new pod, or
+# send it no clients.
+check_probes() (
+  require "$1-probes" 2>/dev/null && exit
+  advice="Nacos 3 has /nacos/v3/admin/core/state/liveness and .../readiness on its main port. Change the probes of the StatefulSet now,"
+  advice="$advice which replaces no pod, and paste the block again. If you know that they will pass, enter: verified $1-probes"
+  if [ -z "$settings" ]; then
+    probes=$(template_probes) || exit
+    ! printf '%s\n' "$probes" | grep -qE '"(httpGet|exec)"' || fail "Without a trial, it is not known whether $NEW answers your probes. $advice"
+  fi
+
+  token=
+  trial_comments probe | while read -r name url target; do
+    [ "$url" != - ] && ask_trial GET "$url" >/dev/null || fail "The trial of $NEW does not answer the $name ($target). $advice"
+  done
+)
+
+# Starts an idle pod on the machine of the node, without its labels, volumes and variables. A full machine refuses the pod.
 create_trial() (
   printf '%s\n' 'apiVersion: v1' 'kind: Pod' "metadata: {name: $trial, labels: {sidecar.istio.io/inject: 'false'}}" 'spec:' \
-    '  restartPolicy: Never' "  activeDeadlineSeconds: $((${WAIT:-300} + 60))" '  enableServiceLinks: false' \
+    '  restartPolicy: Never' "  activeDeadlineSeconds: $(trial_lifetime)" '  enableServiceLinks: false' \
     '  automountServiceAccountToken: false' "  nodeName: $(machine)" "  tolerations: $(pod_field .spec.tolerations)" \
     "  imagePullSecrets: $(pod_field .spec.imagePullSecrets)" "  securityContext: $(pod_field .spec.securityContext)" \
     '  containers:' '  - name: trial' "    image: \"$NEW\"" "    imagePullPolicy: $(template_field .imagePullPolicy)" \
     "    securityContext: $(template_field .securityContext)" \
     '    resources: {requests: {cpu: 100m, memory: 1Gi}, limits: {cpu: 2, memory: 1Gi}}' \
-    '    volumeMounts: [{name: data, mountPath: /home/nacos/data}, {name: logs, mountPath: /home/nacos/logs}]' '    env:' \
-    "$(trial_variables | sed "s/^\([^=]*\)=\(.*\)/    - {name: \1, value: '\2'}/")" \
-    '  volumes: [{name: data, emptyDir: {}}, {name: logs, emptyDir: {}}]' | kube create -f - >/dev/null
+    '    volumeMounts: [{name: data, mountPath: /home/nacos/data}, {name: logs, mountPath: /home/nacos/logs}]' \
+    "    command: [sleep, '$(trial_lifetime)']" \
+    '  volumes: [{name: data, emptyDir: {}}, {name: logs, emptyDir: {}}]' | kube create -f - >/dev/null || exit
+
+  wait_for trial_pod_is_decided && in_trial true </dev/null || fail "$(kube get pod "$trial" -o 'jsonpath={.status}')"
 )
 
-trial_log() (
-  kube logs "$trial" -c trial | grep . || kube get pod "$trial" -o 'jsonpath={.status}'
-)
-
-trial_has_ended() (
+# Passes when the pod of the trial runs, or never will.
+trial_pod_is_decided() (
   kube get pod "$trial" -o 'jsonpath={.status.phase} {.status.containerStatuses[*].state.waiting.reason}' |
-    grep -qE 'Failed|Succeeded|ImagePullBackOff|ErrImageNeverPull|InvalidImageName'
+    grep -qE 'Running|Failed|Succeeded|ImagePullBackOff|ErrImageNeverPull|InvalidImageName'
 )
 
 in_trial() (
-  kube exec "$trial" -c trial -- "$@"
+  kube exec -i "$trial" -c trial -- "$@"
 )
 
 remove_trial() (

@@ -1,0 +1,123 @@
+package runbook
+
+import (
+	"encoding/base64"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/internal/spring"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+)
+
+const (
+	mainFile   = "@file/conf/application.properties="
+	secretName = "nacos.core.auth.plugin.nacos.token.secret.key"
+	days       = "nacos.config.retention.days"
+)
+
+func settingsFor(g *WithT, version string, records ...string) (string, spring.Properties) {
+	var out strings.Builder
+	g.Expect(WriteTrialSettings(&out, strings.NewReader(strings.Join(records, "\x00")+"\x00@end=\x00"), version)).To(Succeed())
+	settings, err := spring.ParseProperties("", out.String())
+	g.Expect(err).To(Succeed())
+
+	return out.String(), settings
+}
+
+func TestATrialGetsNoSecretAndOnlyLocalSettings(t *testing.T) {
+	g := NewWithT(t)
+	file := "my.setting=production\nproduction0123\n"
+	for _, s := range upgrade.Settings() {
+		if s.IsSecret || !s.IsLocal {
+			file += strings.ReplaceAll(s.Name, "*", "0") + "=production\n"
+		}
+	}
+
+	text, _ := settingsFor(g, "2.5.1", mainFile+file+days+"=${db.password}", "SPRING_APPLICATION_JSON=production", "@file/conf/application.yml=")
+	g.Expect(text).NotTo(ContainSubstring("production"))
+	g.Expect(text).To(MatchRegexp(`#say Left out.*SPRING_APPLICATION_JSON.*application.yml.*my.setting.*retention.days.*ldap.url`))
+	g.Expect(WriteTrialSettings(nil, strings.NewReader(mainFile), "2.5.1")).To(MatchError(ContainSubstring("only a part")))
+}
+
+func TestTheLaterSourceOfASettingDecides(t *testing.T) {
+	g := NewWithT(t)
+	records := []string{
+		mainFile + "spring.profiles.active=a\n" + days + "=${DAYS:0}", "DAYS=1", "@file/conf/application-a.properties=" + days + ":2",
+		"NACOS_CONFIG_RETENTION_DAYS=3", "@argument=-D" + days + "=4", "_JAVA_OPTIONS=-D" + days + "=5", "@argument=-jar\x00@argument=--" + days + "=6",
+	}
+	for i := range records {
+		_, settings := settingsFor(g, "2.5.1", records[:i+1]...)
+		g.Expect(settings).To(Equal(spring.Properties{days: string(rune('0' + i))}))
+	}
+}
+
+func TestAnyValueStaysOneValueAndASecretKeepsItsForm(t *testing.T) {
+	g := NewWithT(t)
+	characters := []rune("aaaZZZ777+/=-_ \n\r\\#$:é密")
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 200 {
+		value := ""
+		for range random.IntN(9) {
+			value += string(characters[random.IntN(len(characters))])
+		}
+
+		_, settings := settingsFor(g, "2.5.1", days+"="+value, secretName+"="+value)
+		g.Expect(settings).To(And(HaveLen(2), HaveKeyWithValue(days, value), HaveKeyWithValue(secretName, HaveLen(len(value)))))
+
+		_, expected := base64.StdEncoding.DecodeString(value)
+		_, found := base64.StdEncoding.DecodeString(settings[secretName])
+		g.Expect([]error{found}).To(Equal([]error{expected}))
+	}
+}
+
+func TestTheSettingsOfTheNextContainer(t *testing.T) {
+	g := NewWithT(t)
+	const mounted = days + "=7\n" + secretName + "=${NACOS_AUTH_TOKEN}"
+	dir := t.TempDir()
+	g.Expect(os.WriteFile(filepath.Join(dir, "application.properties"), []byte(mounted), 0o600)).To(Succeed())
+
+	const compose = "@compose=services:\n  a:\n    environment: {NACOS_AUTH_ENABLE: true, NACOS_AUTH_TOKEN: a$$b, OTHER: null}\n    volumes: "
+	const pod = `@statefulset={"volumes": [{"name": "v", "configMap": {"name": "c", "items": [{"key": "k", "path": "p"}]}}], "containers": [{
+		"name": "a", "volumeMounts": [{"name": "v", "mountPath": "/home/nacos/conf/application.properties", "subPath": "p"}],
+		"envFrom": [{"configMapRef": {"name": "c"}}], "env": [{"name": "NACOS_AUTH_ENABLE", "value": "$(ON)"},
+		{"name": "NACOS_AUTH_TOKEN", "valueFrom": {"secretKeyRef": {"name": "s", "key": "k"}}}]}]}`
+	const objects = "\x00" + `@object={"kind": "Secret", "metadata": {"name": "s"}, "data": {"k": "YWJj"}}` + "\x00" +
+		`@object={"kind": "ConfigMap", "metadata": {"name": "c"}, "data": {"ON": "true", "k": "` + days + `=7\n` + secretName + `=${NACOS_AUTH_TOKEN}"}}`
+
+	for _, c := range [][2]string{
+		{compose + "['data:/home/nacos/data:rw']", "image"}, {compose + "['named:/home/nacos/conf/:ro']", "running"},
+		{compose + "[{source: '" + dir + "', target: /home/nacos/conf}]", "7"}, {pod + objects, "7"}, {pod + "\x00@object=", "running"},
+	} {
+		text, settings := settingsFor(g, "2.5.1", mainFile+mounted+"\n"+days+"=image",
+			"@running=", mainFile+mounted+"\n"+days+"=running", "ON=true", "NACOS_AUTH_TOKEN=old", "@name=a", c[0])
+		g.Expect(settings).To(And(HaveKeyWithValue(days, c[1]), HaveKeyWithValue(secretName, HaveLen(3))), c[0])
+		g.Expect(text).To(ContainSubstring("#login"))
+		g.Expect(strings.Contains(text, "WARNING")).To(Equal(c[1] == "running"))
+	}
+}
+
+func TestWhereTheTrialAnswersAProbe(t *testing.T) {
+	g := NewWithT(t)
+	for _, c := range [][4]string{ // version, properties, probe, URL
+		{"2.5.1", "", `"httpGet": {"port": 8848, "path": "/nacos/a?token=1", "host": "other"}`, trialServer + "/a"},
+		{"2.5.1", "server.port=80\nserver.servlet.contextPath=/", `"httpGet": {"port": "web", "path": "a"}`, trialServer + "/a"},
+		{"2.5.1", "", `"httpGet": {"port": 8848, "path": "/nacosa"}`, "-"},
+		{"2.5.1", "", `"httpGet": {"port": 8080, "path": "/a"}`, "-"},
+		{"3.0.3", "", `"httpGet": {"port": 8080, "path": "/a"}`, trialConsole + "/a"},
+		{"3.0.3", "", `"exec": {"command": ["sh", "-c", "curl http://${IP}:8848/nacos/a|grep UP"]}`, trialServer + "/a"},
+		{"3.0.3", "", `"exec": {"command": ["check.sh"]}`, "-"},
+		{"3.0.3", "", `"tcpSocket": {"port": "web"}`, "-"},
+		{"3.0.3", "", `"tcpSocket": {"port": 9848}`, ""},
+	} {
+		text, _ := settingsFor(g, c[0], mainFile+c[1], "@name=a",
+			`@statefulset={"containers": [{"name": "a", "ports": [{"name": "web", "containerPort": 80}], "livenessProbe": {`+c[2]+`}}]}`)
+		_, line, _ := strings.Cut(text, "#probe livenessProbe ")
+		url, _, _ := strings.Cut(line, " ")
+		g.Expect(url).To(Equal(c[3]), c[2])
+	}
+}
