@@ -69,7 +69,8 @@ func planHop(ctx context.Context, d plan.Deployment, from, to string) runbook.Ho
 		p.TakeRunbook()
 	}
 
-	hop.Findings = p.Findings
+	// The ports are those of the rehearsal. The first command of the runbook judges the ports of the user.
+	hop.Findings = slices.DeleteFunc(p.Findings, func(f plan.Finding) bool { return f.ID == plan.PortConflict })
 	hop.FindingsBack = plan.RollbackFindings(d, older, newer)
 	hop.Schema = plan.Statements(d.Home, older, newer)
 
