@@ -33,7 +33,7 @@ type ConsoleOptions struct {
 // WriteConsole prints the run for people: the outcome, the most important problems, the numbers by area, and then details. Texts of
 // the server are escaped.
 func WriteConsole(w io.Writer, run *Run, o ConsoleOptions) error {
-	if run.isPassedUpgrade() && !o.Verbose {
+	if run.hasShortUpgradeReport() && !o.Verbose {
 		run = run.onOneScreen()
 	}
 
@@ -288,9 +288,10 @@ func (c *console) ending(problems []Problem) {
 	if !c.Verbose && len(problems) > mostExplained {
 		c.line("Details of all findings: --verbose, or %s in the directory of --out", HTMLFile)
 	}
-	if c.run.isPassedUpgrade() && !c.Verbose {
+	if c.run.hasShortUpgradeReport() && !c.Verbose {
 		c.line("Time line, steps and details: --verbose, or %s in the directory of --out", HTMLFile)
-	} else if c.run.Upgrade != nil { // a terminal shows only the end
+	}
+	if c.run.Upgrade != nil && (c.Verbose || !c.run.isPassedUpgrade()) { // a terminal shows only the end
 		c.line("The result and what to do next are at the top of this report.")
 	}
 	c.line("%s after %.1f s, exit %d: %s", capitalize(c.run.Conclusion()), c.run.Summary.Seconds, c.run.Exit, ExitMeaning(c.run.Exit))

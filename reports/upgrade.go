@@ -73,20 +73,25 @@ func (r *Run) title(show func(string) string) string {
 
 // occasion says what kind of run it was, and when: "Real upgrade, 2026-03-01 21:10:03 to 21:12:40 UTC."
 func (r *Run) occasion() string {
-	kind := "Real upgrade"
-	if r.Upgrade.Rehearsal {
-		kind = "Rehearsal"
+	if r.Upgrade.Rehearsal { // the time of its replacement matches no log of the user
+		return "Rehearsal, " + describePeriod(r.Start, r.Start.Add(time.Duration(r.Summary.Seconds*float64(time.Second)))) + "."
 	}
-	return kind + ", " + r.upgradeTime() + "."
+
+	return "Real upgrade, " + r.upgradeTime() + "."
 }
 
 // upgradeTime is the time of the whole run if no node was replaced.
 func (r *Run) upgradeTime() string {
-	began := r.Upgrade.Began.UTC()
-	ended := r.Upgrade.Ended.UTC()
-	if began.IsZero() {
+	if r.Upgrade.Began.IsZero() {
 		return "run started " + r.Start.UTC().Format(time.DateTime) + " UTC"
 	}
+
+	return describePeriod(r.Upgrade.Began, r.Upgrade.Ended)
+}
+
+func describePeriod(began, ended time.Time) string {
+	began = began.UTC()
+	ended = ended.UTC()
 
 	layout := time.TimeOnly
 	if began.Format(time.DateOnly) != ended.Format(time.DateOnly) {

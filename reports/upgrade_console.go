@@ -53,7 +53,12 @@ func (r *Run) isPassedUpgrade() bool {
 	return r.Upgrade != nil && r.Exit == ExitExpected && len(r.Problems()) == 0
 }
 
-// onOneScreen returns a copy of a passed upgrade without its time line, and with only the beginning of each list.
+// hasShortUpgradeReport is false for a real upgrade that has not passed, because nobody can repeat that run with --verbose.
+func (r *Run) hasShortUpgradeReport() bool {
+	return r.isPassedUpgrade() || (r.Upgrade != nil && r.Upgrade.Rehearsal && r.Exit == ExitFailed)
+}
+
+// onOneScreen returns a copy of an upgrade without its time line, and with only the beginning of each list.
 func (r *Run) onOneScreen() *Run {
 	const mostDetails = 2
 

@@ -80,6 +80,17 @@ func TestAPassedUpgradeFitsOneScreen(t *testing.T) {
 	g.Expect(strings.Count(verbose.String(), "a detail")).To(Equal(3 * 30))
 }
 
+func TestAFailedRehearsalHasItsWholeTimeAndNoTimeLine(t *testing.T) {
+	run := upgradeRun("words")
+	run.Exit = reports.ExitFailed
+	run.Upgrade.Rehearsal = true
+	run.Start = run.Upgrade.Began
+	run.Summary.Seconds = 196
+
+	text := written(t, writeConsole, run)
+	NewWithT(t).Expect(text).To(And(MatchRegexp(`(?s)21:10:00 to 21:13:16.*--verbose.*at the top`), Not(ContainSubstring("Time line of"))))
+}
+
 func TestOnlyARehearsalCanBeRunAgain(t *testing.T) {
 	for _, write := range []func(io.Writer, *reports.Run) error{
 		writeConsole, reports.WriteMarkdown, reports.WriteJUnit, reports.WriteAnnotations, reports.WriteHTML,

@@ -38,7 +38,7 @@ func convergence(h *history.History) reports.Table {
 // sets counts the items that nobody overwrites.
 func sets(h *history.History, limits invariant.Limits) reports.Table {
 	t := reports.Table{
-		Title:   "Items that nobody overwrites, at the end",
+		Title:   "Items that test clients have added during the run, at the end",
 		Columns: []string{"items", "acknowledged", "deleted", "lost", "come back", "present although refused"},
 	}
 	for _, s := range limits.Sets(h) {

@@ -96,7 +96,7 @@ func (o *operator) write(ctx context.Context, nodes []*fixtures.Target, s snapsh
 	if err := o.copied.Record(plan); err != nil {
 		return err
 	}
-	if conflicts := plan.Conflicts(); applyErr == nil && len(conflicts) > 0 {
+	if conflicts := plan.ConflictingItems(); applyErr == nil && len(conflicts) > 0 {
 		return fmt.Errorf("earlier changes are gone: %s", some(conflicts))
 	}
 	if unread := slices.IndexFunc(plan.Diff.UnreadAfter, hidesEdits); applyErr == nil && unread >= 0 {

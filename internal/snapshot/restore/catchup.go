@@ -152,6 +152,15 @@ func (p *planner) clearRemovedFields(step *Step) {
 	}
 }
 
+// ConflictingItems is Conflicts without the reasons, which advise the user of a restore.
+func (r *Plan) ConflictingItems() (names []string) {
+	for _, key := range slices.SortedFunc(maps.Keys(cmp.Or(r.left, r).conflicts), snapshot.CompareKeys) {
+		names = append(names, key.String())
+	}
+
+	return names
+}
+
 // Conflicts names the items that a catch-up leaves as they are on the server, although the snapshot has another state.
 func (r *Plan) Conflicts() (lines []string) {
 	conflicts := cmp.Or(r.left, r).conflicts
