@@ -22,7 +22,7 @@ import (
 //	#login                  authentication is on
 //	#probe NAME URL TARGET  a probe of the pod, and where the trial must answer it; the URL is "-" if the trial cannot
 func WriteTrialSettings(out io.Writer, in io.Reader, version string) error {
-	n, err := readNextNode(in)
+	n, err := readNextNode(in, version)
 	if err != nil {
 		return err
 	}

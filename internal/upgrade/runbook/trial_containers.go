@@ -14,6 +14,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"github.com/nacos-tck/nacos-tck/internal/spring"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 )
 
 const imageHome = "/home/nacos"
@@ -26,9 +27,8 @@ var scriptVariables = map[string]string{
 }
 
 // readDefinition adds the variables and the mounted files of the next container to the sources of the new image.
-func (n *nextNode) readDefinition(records map[string][]string) (err error) {
+func (n *nextNode) readDefinition(records map[string][]string, version string) (err error) {
 	name := strings.Join(records["@name"], "")
-	_, readsCustom := n.files["init.d/custom.properties"] // only the images that read this file have a record of it
 	switch {
 	case records["@compose"] != nil:
 		err = n.readCompose(records["@compose"][0], name)
@@ -38,8 +38,8 @@ func (n *nextNode) readDefinition(records map[string][]string) (err error) {
 		return nil
 	}
 
-	if _, isMounted := n.files["init.d/custom.properties"]; isMounted && !readsCustom {
-		delete(n.files, "init.d/custom.properties")
+	if _, isMounted := n.files[upgrade.CustomProperties]; isMounted && !upgrade.ImagesWithCustomProperties.Contain(version) {
+		delete(n.files, upgrade.CustomProperties)
 		n.unreadFiles = append(n.unreadFiles, "custom.properties")
 	}
 

@@ -48,7 +48,7 @@ type nextNode struct {
 //	@end                    the last record
 //
 // No error quotes the input, which has secrets.
-func readNextNode(in io.Reader) (*nextNode, error) {
+func readNextNode(in io.Reader, version string) (*nextNode, error) {
 	input, err := io.ReadAll(io.LimitReader(in, maxRecords))
 	if err != nil || !strings.HasSuffix(string(input), "@end=\x00") {
 		return nil, errors.New("expected all settings of the node from a runbook, found only a part")
@@ -72,7 +72,7 @@ func readNextNode(in io.Reader) (*nextNode, error) {
 	}
 
 	n.arguments = records["@argument"]
-	if err := n.readDefinition(records); err != nil {
+	if err := n.readDefinition(records, version); err != nil {
 		return nil, err
 	}
 
@@ -82,7 +82,7 @@ func readNextNode(in io.Reader) (*nextNode, error) {
 // merge follows the precedence of Spring: the main files, the files of profiles, and then what overrides all files.
 func (n *nextNode) merge() error {
 	n.properties = spring.Properties{}
-	if err := errors.Join(n.load("init.d/custom.properties"), n.load("conf/application.properties")); err != nil {
+	if err := errors.Join(n.load(upgrade.CustomProperties), n.load("conf/application.properties")); err != nil {
 		return err
 	}
 	n.override()

@@ -26,7 +26,7 @@ type checkFlags struct {
 	from, to, home, schema string
 	snapshot, runbook      string
 	rate                   int
-	json                   bool
+	json, trialSettings    bool
 }
 
 func newCheck() *cobra.Command {
@@ -58,6 +58,8 @@ properties, logs and database, so name these with --home and --schema.
 	flags.IntVar(&f.rate, "read-rate", capture.DefaultRate, "most `requests` per second while the data of --target is read; 0 for no limit")
 	help.Alias(flags, "rate", "read-rate")
 	flags.BoolVar(&f.json, "json", false, "print JSON")
+	flags.BoolVar(&f.trialSettings, "trial-settings", false, "for the functions of a runbook: turn the settings on the input into those of a trial")
+	help.Hide(c, "trial-settings")
 	cli.AcceptURLArgument(c)
 	f.target.RegisterURL(c)
 	f.target.RegisterAccess(c)
@@ -68,6 +70,9 @@ func (f *checkFlags) run(c *cobra.Command) error {
 	to, err := plan.ParseRelease(f.to)
 	if err != nil {
 		return exit.Usage("--to: %w", err)
+	}
+	if f.trialSettings {
+		return exit.Default(reports.ExitUsage, runbook.WriteTrialSettings(c.OutOrStdout(), c.InOrStdin(), to.Exact()))
 	}
 	if f.from+f.snapshot == "" && f.target.IsReference() {
 		return exit.Usage("expected the servers (--target), their data (--snapshot) or their version (--from), found neither")

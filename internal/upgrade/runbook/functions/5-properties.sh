@@ -21,8 +21,9 @@ set_property() (
   printf '%s=%s\n' "$1" "$2" >>"${NEW:?}/conf/draft" || fail "Cannot write to $NEW/conf."
 )
 
-# copy_property OLD_NAME NEW_NAME also sets a value of the draft under its new name.
+# copy_property OLD_NAME NEW_NAME also sets a value of the draft under its new name, unless you have set that name yourself.
 copy_property() (
+  [ -z "$(property "$OLD/conf/application.properties" "$2")" ] || exit 0
   value=$(property "$NEW/conf/draft" "$1") || exit
   [ -z "$value" ] || set_property "$2" "$value"
 )

@@ -130,9 +130,6 @@ check_admin_variable() (
 # secrets, so it only ever goes into a pipe.
 node_records() (
   script="cat /proc/self/environ && cd /home/nacos && $(file_records_script)"
-  if in_trial grep -qF init.d /home/nacos/bin/docker-startup.sh </dev/null 2>/dev/null; then
-    printf '@file/init.d/custom.properties=\0' # the new image still reads that file
-  fi
   in_trial sh -c "$script" </dev/null && printf '@running=\0' && in_node sh -c "$script" && definition_records
 )
 
