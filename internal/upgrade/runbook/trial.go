@@ -120,7 +120,7 @@ func (n *nextNode) localValue(name string) (string, bool) {
 
 // characterKinds are the sets within which no decoder of Nacos makes a difference.
 var characterKinds = []string{
-	"abcdefghijklmnopqrstuvwxyz", "ABCDEFGHIJKLMNOPQRSTUVWXYZ", "0123456789", "+/", "-_", "=",
+	"abcdefghijklmnopqrstuvwxyz", "ABCDEFGHIJKLMNOPQRSTUVWXYZ", "0123456789", "+/", "-", "_", "=",
 }
 
 // randomOfKind returns a random character that is as valid in a secret as c, and has as many bytes. So the trial judges a secret without

@@ -80,7 +80,7 @@ trial_comments() (
 
 # Prints those options of Java on the input that name no port, file or database of the running node.
 trial_options() (
-  tr '\n' ' ' | sed -E 's/(--add-[a-z]+) +/\1=/g' | tr ' ' '\n' | grep -v ManagementServer | grep -xE \
+  tr '\n' ' ' | sed -E 's/(--add-[a-z]+) +/\1=/g' | tr ' ' '\n' | grep -vE 'ManagementServer|GCLog|PrintGC' | grep -xE \
     -e '(--add-(opens|exports|modules)|--illegal-access|-Djava\.ext\.dirs|-Dfile\.encoding)=[-A-Za-z0-9_.,:/=]+' \
     -e '-XX:([+-][A-Za-z0-9]+|TieredStopAtLevel=.)' | tr '\n' ' '
 )
