@@ -95,7 +95,7 @@ func runStandIn(home string) {
 		log.Fatal(err)
 	}
 	go server.Serve(listener)
-	log.Print("Nacos started successfully")
+	log.Print("Nacos started successfully\nNacos Console started successfully")
 
 	<-stop
 	for n.read("hangs") != "" {

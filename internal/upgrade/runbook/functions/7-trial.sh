@@ -120,9 +120,9 @@ trial_has_ended() (
   has_ended "$trial"
 )
 
-# Passes when the log of the trial says that all of Nacos has started.
+# Passes when the log of the trial says that its last part has started. Nacos 3 reports its core before it serves HTTP.
 trial_has_started() (
-  trial_log 2>&1 | grep -aqE 'Nacos (Console )?started successfully'
+  trial_log 2>&1 | grep -aqF "$last_part started successfully"
 )
 
 # Passes when the trial has started, or has ended.
@@ -165,8 +165,8 @@ fail_trial() (
 # prove_trial VERSION URL demands that the trial starts, accepts a login if your settings ask for one, and keeps a configuration.
 prove_trial() (
   case $1 in
-    [12].*) users=$2/v1/auth/users configs=$2/v1/cs/configs ;;
-    *) users=$2/v3/auth/user configs=$2/v3/admin/cs/config ;;
+    [12].*) users=$2/v1/auth/users configs=$2/v1/cs/configs last_part=Nacos ;;
+    *) users=$2/v3/auth/user configs=$2/v3/admin/cs/config last_part=Console ;;
   esac
   wait_for trial_is_decided && trial_has_started || fail_trial "A trial of Nacos $1 has not started" || exit
 
