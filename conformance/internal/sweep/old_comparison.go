@@ -98,6 +98,7 @@ func withCommonCause(byCopy [][]reports.Difference) (common []reports.Difference
 
 		if !lacksCause(common) {
 			d.Setup = nil
+			d.HasSetup = false
 		}
 		common = append(common, d)
 	}
@@ -119,7 +120,8 @@ func (c *oldCopy) differences(id string, stage int, read oldRead, changes []base
 			}
 		}
 
-		d := reports.Difference{Cause: change.Cause, Detail: change.Detail(), Before: change.Before.String(), After: change.After.String()}
+		d := change.Difference()
+		d.Answer.AgedItem = c.item.Name
 		d.Case = id
 		d.Kind = kindOverTime(change)
 		d.Value = c.attempt.Baseline.Value(alike, []baseline.Attempt{{Answer: change.After}})
@@ -128,6 +130,8 @@ func (c *oldCopy) differences(id string, stage int, read oldRead, changes []base
 		}
 		if read.route != nil {
 			d.Route = read.route.Title()
+			d.Answer.Route = read.route.String()
+			d.HasSetup = true
 			d.Setup = append(slices.Clone(c.stages[stage].commands), sleepCommand(timed.Age))
 			d.Requests = []string{c.command(read.route, read.with)}
 		}

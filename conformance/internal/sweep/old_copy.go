@@ -135,7 +135,8 @@ func (c *oldCopy) takeStep(ctx context.Context, text string, t twin) {
 }
 
 func (c *oldCopy) command(route *description.Route, with description.Variables) string {
-	return c.attempt.printable(route.Request(c.attempt.variables.And(with)).Command())
+	line, _ := c.attempt.scriptLine(route.Request(c.attempt.variables.And(with)))
+	return line
 }
 
 // send returns the answer, and when the request has got its turn.

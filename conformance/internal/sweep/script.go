@@ -9,19 +9,16 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 )
 
-// commands returns a line of a shell script for each request of the attempt. A request that curl cannot send is a comment.
+// commands returns a line of a shell script for each request of the attempt.
 func (a *attempt) commands(c *testCase) (all []string) {
 	for i, request := range a.sent {
-		command := request.Command()
-		hidden := strings.NewReplacer(a.secret, "***", strings.ToUpper(a.secret), "***").Replace(command)
-
-		const longest = 20_000
-		if request.Route.API == description.GRPC || len(command) > longest {
-			all = append(all, "# "+a.printable(command))
+		line, isComment := a.scriptLine(request)
+		if isComment {
+			all = append(all, line)
 			continue
 		}
 
-		line := a.usingYields(request.Route, hidden)
+		line = a.usingYields(request.Route, line)
 		switch {
 		case i < a.request:
 			line = keepingAnswer(request.Route, line)
@@ -33,6 +30,16 @@ func (a *attempt) commands(c *testCase) (all []string) {
 		all = append(all, line+a.pauseAfter(i))
 	}
 	return all
+}
+
+// scriptLine returns a request without secrets. A request that curl cannot send is a comment.
+func (a *attempt) scriptLine(request description.Request) (line string, isComment bool) {
+	const longest = 20_000
+	command := request.Command()
+	if request.Route.API == description.GRPC || len(command) > longest {
+		return "# " + a.printable(command), true
+	}
+	return strings.NewReplacer(a.secret, "***", strings.ToUpper(a.secret), "***").Replace(command), false
 }
 
 // pauseAfter returns the command that lets a write take effect before another operation depends on it, or "".
