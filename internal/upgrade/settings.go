@@ -30,6 +30,8 @@ type Setting struct {
 
 	Usual  Reading `yaml:",inline"`
 	Except []Reading
+	// ImageDefaults has ranges that do not overlap.
+	ImageDefaults map[Releases]string `yaml:"image"`
 
 	Renamed        NewName
 	OverriddenBy   string `yaml:"overriddenBy"`
@@ -79,6 +81,13 @@ const ImagesWithCustomProperties Releases = "..1.4.4 2.0.0..2.1.0"
 // CustomProperties is the file that the old examples for Compose mount.
 const CustomProperties = "init.d/custom.properties"
 
+// ScriptVariables become properties of Java in the start script of the images. Most other variables only fill placeholders.
+var ScriptVariables = map[string]string{
+	"NACOS_AUTH_ENABLE":         "nacos.core.auth.enabled",
+	"NACOS_AUTH_ADMIN_ENABLE":   "nacos.core.auth.admin.enabled",
+	"NACOS_AUTH_CONSOLE_ENABLE": "nacos.core.auth.console.enabled",
+}
+
 // KnownSettings names the releases from whose code the table has its facts. Other releases count as the nearest of them.
 const KnownSettings = "1.4.1–2.5.1 and 3.0.0–3.2.2"
 
@@ -120,6 +129,18 @@ func (s Setting) In(version string) (r Reading, isRead bool) {
 	}
 
 	return r, s.Name != "" && r.In.Contain(version)
+}
+
+// InImage is In for an official image, whose own properties override some defaults.
+func (s Setting) InImage(version string) (r Reading, isRead bool) {
+	r, isRead = s.In(version)
+	for releases, text := range s.ImageDefaults {
+		if releases.Contain(version) {
+			r.Default = text
+		}
+	}
+
+	return r, isRead
 }
 
 // FindSetting returns the setting of a property, or of a variable of any image.

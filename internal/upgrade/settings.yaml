@@ -6,6 +6,7 @@
 #   values        the choices of the kinds "word" and "enum"
 #   least         the smallest number that it takes
 #   default       the value if no file sets it. The properties inside nacos-server.jar override the default of the code.
+#   image         other defaults in the properties of the images, by their releases
 #   invalid       what another value does: it stops the start (by default), it "fails later" when it is used, or it is "ignored"
 #   if            the conditions (plan/rules.go) under which the value is used
 #   needs         a property that must be true, or the setting is not read
@@ -28,6 +29,7 @@
   takes: boolean
   default: false
   except: [{in: ..2.0.2, takes: yes or other}, {in: 3.2.0.., default: true}]
+  image: {all: "false"}
   variables: {NACOS_AUTH_ENABLE: all}
 - {name: nacos.core.auth.admin.enabled, local: true, in: 3.0.0.., takes: Boolean, default: true, invalid: fails later,
   variables: {NACOS_AUTH_ADMIN_ENABLE: 3.0.1..}}
@@ -41,9 +43,9 @@
   variables: {NACOS_AUTH_SYSTEM_TYPE: all}
   renamed: {since: 3.3.0, to: nacos.plugin.auth.type, old: overridden}
 - {name: nacos.core.auth.caching.enabled, local: true, takes: yes or other, default: true, variables: {NACOS_AUTH_CACHE_ENABLE: all},
-  renamed: {since: 3.3.0, to: nacos.plugin.auth.nacos.caching.enabled, old: overridden}}
+  image: {all: "false"}, renamed: {since: 3.3.0, to: nacos.plugin.auth.nacos.caching.enabled, old: overridden}}
 - {name: nacos.core.auth.enable.userAgentAuthWhite, local: true, in: ..2.5, takes: boolean, default: false, instead: the server identity,
-  except: [{in: 1.4.1, default: true}], variables: {NACOS_AUTH_USER_AGENT_AUTH_WHITE_ENABLE: ..2.5}}
+  except: [{in: 1.4.1, default: true}], image: {all: "false"}, variables: {NACOS_AUTH_USER_AGENT_AUTH_WHITE_ENABLE: ..2.5}}
 - {name: nacos.core.auth.server.identity.key, local: true, secret: true, vital: true, if: [authentication],
   except: [{in: 1.4.2..1.4.4 2.0.0..2.2.0, default: serverIdentity}], variables: {NACOS_AUTH_IDENTITY_KEY: all}}
 - {name: nacos.core.auth.server.identity.value, local: true, secret: true, vital: true, if: [authentication],
@@ -53,6 +55,7 @@
   in: ..2.0.4
   default: &published SecretKey012345678901234567890123456789012345678901234567890123456789
   except: [{in: 2.0.4, takes: Base64 or text}]
+  image: {1.4.5..1.4.8: ""}
   variables: {NACOS_AUTH_TOKEN: ..1.4.3 1.4.5..2.1.0}
   renamed: {since: 2.1.0, to: nacos.core.auth.plugin.nacos.token.secret.key}
 - name: nacos.core.auth.plugin.nacos.token.secret.key
@@ -140,7 +143,7 @@
 - {name: db.user*, vital: true, variables: {MYSQL_SERVICE_USER: all}}
 - {name: db.password*, vital: true, secret: true, variables: {MYSQL_SERVICE_PASSWORD: all}}
 - {name: db.pool.config.connectionTimeout, takes: long, default: 3000, if: [external database], except: [{in: ..2.1.1, default: 30000}],
-  variables: {DB_POOL_CONNECTION_TIMEOUT: 2.3.0..}}
+  image: {2.3.0..: "30000"}, variables: {DB_POOL_CONNECTION_TIMEOUT: 2.3.0..}}
 - {name: db.pool.config.validationTimeout, takes: long, default: 10000, if: [external database]}
 - {name: db.pool.config.idleTimeout, takes: long, default: 600000, if: [external database]}
 - {name: db.pool.config.maximumPoolSize, takes: int, default: 20, if: [external database]}
@@ -170,8 +173,10 @@
 - {name: server.tomcat.basedir, topic: basedir, except: [{in: 1.4.4..1.4.8 2.1.1.., takes: not empty, default: "file:."}]}
 - {name: server.tomcat.uri-encoding, local: true, default: UTF-8}
 - {name: server.tomcat.mbeanregistry.enabled, in: 1.4.4..1.4.8 2.1.1.., takes: boolean, default: false}
-- {name: server.tomcat.accesslog.enabled, local: true, takes: boolean, default: true, variables: {TOMCAT_ACCESSLOG_ENABLED: ..2.5}}
-- {name: server.tomcat.accesslog.pattern, default: '%h %l %u %t "%r" %s %b %D %{User-Agent}i %{Request-Source}i'}
+- {name: server.tomcat.accesslog.enabled, local: true, takes: boolean, default: true, image: {..2.5: "false"},
+  variables: {TOMCAT_ACCESSLOG_ENABLED: ..2.5}}
+- {name: server.tomcat.accesslog.pattern, default: '%h %l %u %t "%r" %s %b %D %{User-Agent}i %{Request-Source}i',
+  image: {..2.1.0: '%h %l %u %t "%r" %s %b %D'}}
 - {name: server.tomcat.accesslog.rotate, local: true, takes: boolean, default: true}
 - {name: server.tomcat.accesslog.file-date-format, default: .yyyy-MM-dd}
 - {name: server.tomcat.accesslog.max-days, local: true, in: 1.4.3..1.4.8 2.1.1.., takes: int, default: 30,
@@ -252,7 +257,7 @@
 - {name: nacos.naming.distro.initDataRatio, in: none}
 
 # Naming and configurations
-- {name: nacos.naming.data.warmup, local: true, in: ..2.1.2 2.4.2.., takes: boolean, default: false,
+- {name: nacos.naming.data.warmup, local: true, in: ..2.1.2 2.4.2.., takes: boolean, default: false, image: {all: "true"},
   except: [{in: 2.0.0.., takes: Boolean, invalid: fails later}]}
 - {name: nacos.naming.expireInstance, local: true, takes: boolean, default: true,
   except: [{in: 2.0.0.., takes: Boolean, invalid: fails later}]}
@@ -280,7 +285,7 @@
 
 # Metrics
 - {name: management.endpoints.web.exposure.include, local: true, default: health, topic: metrics,
-  except: [{in: 2.0.0..2.0.4, default: "*"}]}
+  except: [{in: 2.0.0..2.0.4, default: "*"}], image: {3.0.0..: prometheus}}
 - {name: nacos.prometheus.metrics.enabled, local: true, in: 2.2.0.., takes: true or other, default: false}
 - {name: management.metrics.export.elastic.enabled, in: ..2.5, takes: true or other, default: false,
   instead: management.elastic.metrics.export.enabled}

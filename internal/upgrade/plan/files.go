@@ -19,6 +19,8 @@ var (
 	// settingsFile matches the usual endings, all files in the folders for settings, and the rules that limit connections and requests.
 	settingsFile = regexp.MustCompile(`(?i)\.(properties|ya?ml|env|conf|cfg|ini|xml|json|toml|service)$|(^|/)dockerfile$|` +
 		`^(conf|config|init\.d|env|bin|data/(loader|tps|connection))/`)
+	// definitionFile matches the files that can give a container more variables.
+	definitionFile = regexp.MustCompile(`(?i)(\.ya?ml|dockerfile)$`)
 	// noSettingsFile matches what a distribution has in those folders besides settings.
 	noSettingsFile = regexp.MustCompile(`\.(sql|example|log|out|jar)$|^bin/(startup|shutdown)\.|^conf/(announcement|console-guide)`)
 	// noSettingsFolder matches what a server writes, and hidden folders, such as those of Git and of a mounted ConfigMap.
@@ -79,6 +81,10 @@ func (h *Home) readOtherFiles(dir string) error {
 		}
 	}
 
+	h.certain = certainVariables(h.environment)
+	h.hasImageProperties = len(h.Properties) == 0 && len(h.environment) > 0
+	h.moreProperties = h.hasImageProperties && (len(h.certain) == 0 || slices.ContainsFunc(names, definitionFile.MatchString))
+
 	custom := spring.Properties{}
 	if err := custom.Load(filepath.Join(dir, upgrade.CustomProperties)); err == nil {
 		h.custom = custom
@@ -135,52 +141,4 @@ func (h *Home) readBy(r Release) *Home {
 	}
 
 	return home
-}
-
-// variable is a line of a file with the environment of a container.
-type variable struct{ file, name, text string }
-
-// javaOptions has the variables for logins that the images pass as options of Java. Most other variables only fill placeholders.
-var javaOptions = map[string]string{
-	"NACOS_AUTH_ENABLE":         "nacos.core.auth.enabled",
-	"NACOS_AUTH_ADMIN_ENABLE":   "nacos.core.auth.admin.enabled",
-	"NACOS_AUTH_CONSOLE_ENABLE": "nacos.core.auth.console.enabled",
-}
-
-// overrides reports whether the variable wins over the line of a property.
-func (v variable) overrides(property string) bool {
-	return javaOptions[v.name] == property || strings.EqualFold(strings.ReplaceAll(v.name, "_", "."), property)
-}
-
-// assignment matches a line as Compose reads it: the value is in quotes, or ends before a comment.
-var assignment = regexp.MustCompile(`^(?:export\s+)?([\w.-]+)\s*=\s*(?:"(.*?)"|'(.*?)'|(.*?))(?:\s+#.*)?$`)
-
-// readVariables returns nothing unless it understands each line, and finds a variable of Nacos.
-func readVariables(dir, file string) (all []variable) {
-	text, err := spring.ReadText(filepath.Join(dir, file))
-	if err != nil {
-		return nil
-	}
-
-	values := map[string]string{}
-	for line := range strings.Lines(text) {
-		line = strings.TrimSpace(line)
-		if parts := assignment.FindStringSubmatch(line); parts != nil {
-			values[parts[1]] = strings.Join(parts[2:], "")
-		} else if line != "" && line[0] != '#' {
-			return nil
-		}
-	}
-
-	isOfNacos := false
-	for _, name := range slices.Sorted(maps.Keys(values)) {
-		_, isKnown := upgrade.FindSetting(name)
-		isOfNacos = isOfNacos || isKnown
-		all = append(all, variable{file: file, name: name, text: values[name]})
-	}
-	if !isOfNacos {
-		return nil
-	}
-
-	return all
 }

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -30,7 +31,7 @@ type Home struct {
 	members string
 	// plugins are the libraries below the directory plugins.
 	plugins []string
-	// moreProperties is whether Spring has sources that were not read. They are in unread.
+	// moreProperties is whether Spring has sources that were not read. They are in unread or otherFiles.
 	moreProperties bool
 	unread         []string
 
@@ -39,6 +40,10 @@ type Home struct {
 	// custom has the properties that only some images read.
 	custom      spring.Properties
 	environment []variable
+	// certain has the variables on which all files of the environment agree.
+	certain map[string]string
+	// hasImageProperties is true for a container with variables and no properties of its own.
+	hasImageProperties bool
 	// otherFiles may have settings, and were not read.
 	otherFiles []string
 }
@@ -53,10 +58,31 @@ const (
 
 // ReadHome reads the directory of a node. It needs only conf/application.properties.
 func ReadHome(dir string) (*Home, error) {
-	home := &Home{Properties: map[string]string{}, files: map[string]string{}}
-	if err := spring.Properties(home.Properties).Load(filepath.Join(dir, mainProperties)); err != nil {
+	properties := spring.Properties{}
+	if err := properties.Load(filepath.Join(dir, mainProperties)); err != nil {
 		return nil, fmt.Errorf("expected the directory of a Nacos server: %w", err)
 	}
+
+	return readHome(dir, properties)
+}
+
+// ReadHomeOrEnvironment also takes a directory that has only the variables of a container.
+func ReadHomeOrEnvironment(dir string) (*Home, error) {
+	if _, err := os.Lstat(filepath.Join(dir, mainProperties)); errors.Is(err, fs.ErrNotExist) {
+		home, err := readHome(dir, spring.Properties{})
+
+		// The container may mount properties from another place.
+		isMain := func(name string) bool { return filepath.Base(name) == filepath.Base(mainProperties) }
+		if err == nil && home.hasImageProperties && !slices.ContainsFunc(home.otherFiles, isMain) {
+			return home, nil
+		}
+	}
+
+	return ReadHome(dir)
+}
+
+func readHome(dir string, properties spring.Properties) (*Home, error) {
+	home := &Home{Properties: properties, files: map[string]string{}}
 	find := func(pattern string) []string {
 		names, _ := fs.Glob(os.DirFS(dir), pattern) // the patterns are valid
 		return names

@@ -87,7 +87,7 @@ func (u transition) memberAddresses() []hostPort {
 	}
 
 	if u.Home != nil && u.single() != yes {
-		listed = cmp.Or(listed, u.Home.members, u.property("nacos.member.list").text)
+		listed = cmp.Or(listed, u.Home.members, u.Home.certain["NACOS_SERVERS"], u.property("nacos.member.list").text)
 	}
 
 	return parseMembers(cmp.Or(listed, "localhost"), portOr(u.property("nacos.server.main.port", "server.port").text, 8848))
@@ -143,7 +143,9 @@ func (u transition) consoleConflicts(members []hostPort, takenBy map[hostPort]st
 		hasConsole[m.host] = true
 	}
 
-	isCertain := setting.doubt == "" && (!setting.isSet || len(conflicts) == len(members))
+	// Each container can have a network of its own for its console.
+	isContainer := u.Home != nil && len(u.Home.environment) > 0
+	isCertain := setting.doubt == "" && ((!setting.isSet && !isContainer) || len(conflicts) == len(members))
 
 	return min(truthOf(len(conflicts) > 0), max(maybe, truthOf(isCertain))), slices.Compact(conflicts)
 }

@@ -1,6 +1,8 @@
 package plan
 
 import (
+	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -33,7 +35,7 @@ func (u transition) property(names ...string) value {
 	for _, name := range names {
 		v.isCorrected = v.isCorrected || u.corrected[name]
 		if text, found := u.Home.lookup(name); found {
-			resolved, undefined := spring.Properties(u.Home.Properties).Resolve(text)
+			resolved, undefined := u.Home.resolve(text)
 			v.name = name
 			v.text = strings.TrimSpace(resolved)
 			v.raw = resolved
@@ -46,13 +48,27 @@ func (u transition) property(names ...string) value {
 		}
 	}
 
-	for _, each := range u.Home.environment {
-		if each.text != v.text && slices.ContainsFunc(names, each.overrides) {
-			v.doubt = "may be overridden by " + each.file
-		}
+	v = u.Home.overridden(v, names)
+	if replacedLater.MatchString(v.text) {
+		v.doubt = "is a template, or is encrypted"
 	}
 
 	return v
+}
+
+// replacedLater matches the templates of Ansible and Helm, and the encrypted values of Jasypt.
+var replacedLater = regexp.MustCompile(`\{\{.*\}\}|^ENC\(.*\)$`)
+
+// resolve fills placeholders with the properties, and with the variables that are certain.
+func (h *Home) resolve(text string) (resolved string, undefined []string) {
+	if len(h.environment) == 0 || !strings.Contains(text, "${") {
+		return spring.Properties(h.Properties).Resolve(text)
+	}
+
+	all := spring.Properties(maps.Clone(h.Properties))
+	maps.Copy(all, h.certain)
+
+	return all.Resolve(text)
 }
 
 func (v value) is(texts ...string) truth {

@@ -212,7 +212,7 @@ func (u transition) embedded() truth {
 		return truthOf(u.Data.About().Storage == snapshot.EmbeddedStorage)
 	case slices.ContainsFunc(platforms, func(name string) bool { v := u.property(name); return v.doubt == "" && isExternal(v.text) }):
 		return no
-	case u.Home != nil && u.Home.derby:
+	case u.Home != nil && (u.Home.derby || u.Home.certain["EMBEDDED_STORAGE"] == "embedded"):
 		return yes
 	case u.Schema != nil:
 		return no

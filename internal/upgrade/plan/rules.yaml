@@ -556,6 +556,7 @@ rules:
     source: the application.properties inside nacos-server.jar of 3.2.0
   - <<: *default
     id: metrics
+    from: {since: 2.0.0, before: 2.1.0}
     to: {since: 2.1.0}
     names: [default, metrics]
     title: Nacos 2.0 serves /actuator/prometheus by default, and later releases do not.

@@ -24,6 +24,7 @@ var (
 	createKey   = regexp.MustCompile(`^create unique index (.+?) on (?:only )?` + tableName + `[^(]*(\(.*)`)
 	alterTable  = regexp.MustCompile(`^alter table (?:if exists )?(?:only )?` + tableName + ` (.*)`)
 	alteration  = regexp.MustCompile(`^(add|modify|change|drop) (?:column )?(?:if (?:not )?exists )?(.+)`)
+	dropTable   = regexp.MustCompile(`^drop table (?:if exists )?` + tableName + `$`)
 	useDatabase = regexp.MustCompile(`^use (\S+)$`)
 )
 
@@ -85,6 +86,11 @@ func normalized(statement []byte) string {
 func applyStatement(tables map[string]string, statement string) {
 	if found := createTable.FindStringSubmatch(statement); found != nil {
 		tables[found[1]] = found[2]
+		return
+	}
+
+	if found := dropTable.FindStringSubmatch(statement); found != nil {
+		delete(tables, found[1])
 		return
 	}
 

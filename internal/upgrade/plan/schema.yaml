@@ -1,5 +1,5 @@
 # What each release needs in MySQL, after the schema files of 1.0.0 to 3.2.2. Each row adds to some tables, and a later definition of a
-# column replaces an earlier definition.
+# column replaces an earlier definition. Where a later file has narrowed a column, that width is enough for all releases.
 #
 #   in       the releases, as in rules.yaml
 #   options  the row makes the releases need these tables. Without such a row, a table is compared only if the database has it
@@ -32,7 +32,6 @@
 - tables: [config_info]
   parts: group_id varchar(128), type varchar(64), effect varchar(64), c_desc varchar(256), c_use varchar(64), c_schema text,
     PRIMARY KEY (id), UNIQUE KEY uk_configinfo_datagrouptenant (data_id, group_id, tenant_id)
-- {tables: [config_info], in: {before: 2.2.0}, parts: group_id varchar(255)}
 - tables: [config_info_beta]
   parts: beta_ips varchar(1024), PRIMARY KEY (id), UNIQUE KEY uk_configinfobeta_datagrouptenant (data_id, group_id, tenant_id)
 - tables: [config_info_tag]
@@ -50,7 +49,6 @@
     tenant_id varchar(128) DEFAULT '', datum_id varchar(255) NOT NULL, app_name varchar(128), content longtext NOT NULL,
     gmt_modified datetime NOT NULL,
     PRIMARY KEY (id), UNIQUE KEY uk_configinfoaggr_datagrouptenantdatum (data_id, group_id, tenant_id, datum_id)
-- {tables: [config_info_aggr], in: {before: 2.2.0}, parts: group_id varchar(255) NOT NULL}
 - tables: [config_info_gray]
   in: {since: 2.5.0}
   parts: id bigint unsigned NOT NULL AUTO_INCREMENT, data_id varchar(255) NOT NULL, group_id varchar(128) NOT NULL,
@@ -91,9 +89,8 @@
   parts: UNIQUE KEY idx_user_role (username, role)
 - tables: [permissions]
   in: {since: 1.2.0}
-  parts: role varchar(50) NOT NULL, resource varchar(255) NOT NULL, action varchar(8) NOT NULL,
+  parts: role varchar(50) NOT NULL, resource varchar(128) NOT NULL, action varchar(8) NOT NULL,
     UNIQUE KEY uk_role_permission (role, resource, action)
-- {tables: [permissions], in: {since: 2.3.1}, parts: resource varchar(128) NOT NULL}
 - tables: [users, roles, permissions]
   in: {since: 2.4.0, before: 2.4.0.1}
   unused: true

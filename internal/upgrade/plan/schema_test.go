@@ -96,3 +96,8 @@ func TestTheStatementsCompleteAnyTable(t *testing.T) {
 		NewWithT(t).Expect(compareSchema(after, needed)).To(BeEmpty(), dump)
 	}
 }
+
+func TestALaterOfficialSchemaIsWideEnough(t *testing.T) {
+	expectPlan(t, withSchema("2.4.3", ""), "2.0.3", "2.0.4", "")
+	expectPlan(t, withSchema("2.4.3", "DROP TABLE roles"), "2.0.3", "2.0.4", "database", "lacks roles")
+}

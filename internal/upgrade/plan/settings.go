@@ -95,7 +95,11 @@ func (u transition) judgeSettings() (all []Setting) {
 	}
 
 	for _, each := range u.Home.environment {
-		all = append(all, u.judgeVariable(each))
+		row, _ := upgrade.FindVariable(each.name, u.to.inTable())
+		isSet[row.Name] = isSet[row.Name] || u.property(row.Name).isSet
+		if !u.corrected[each.name] {
+			all = append(all, u.judgeVariable(each))
+		}
 	}
 
 	for _, row := range upgrade.Settings() {
@@ -283,29 +287,14 @@ func (u transition) judgeRename(row upgrade.Setting, v value) Setting {
 	return s.raises(vitalOr(row, hasVitalOldName, hasOldName), truthOf(isCopied && (!after.isDefault || v.doubt != "")))
 }
 
-// judgeVariable is never certain, because nothing shows whether the container gets the file.
-func (u transition) judgeVariable(each variable) Setting {
-	old, wasRead := upgrade.FindVariable(each.name, u.from.inTable())
-	row, isRead := upgrade.FindVariable(each.name, u.to.inTable())
-	if _, isKnown := upgrade.FindSetting(each.name); !isKnown && !wasRead && !isRead {
-		return unknownSetting(each.name, each.text, each.file)
-	}
-
-	v := value{name: each.name, raw: each.text, text: strings.TrimSpace(each.text), isSet: true}
-	if strings.Contains(each.text, "${") {
-		v = value{name: each.name, isSet: true, doubt: "depends on another variable"}
-	}
-
-	u.Home = nil // other variables can override the properties that decide whether the value is used
-	s := u.compare(row, u.use(old, u.from, v.raw), u.use(row, u.to, v.raw), v)
-	v.doubt = "if the container gets this file"
-
-	return s.of(row, v, each.file)
-}
-
 func (u transition) judgeDefault(row upgrade.Setting) (s Setting, changes bool) {
-	before, wasRead := row.In(u.from.inTable())
-	after, isRead := row.In(u.to.inTable())
+	in := row.In
+	if u.Home != nil && u.Home.hasImageProperties {
+		in = row.InImage
+	}
+
+	before, wasRead := in(u.from.inTable())
+	after, isRead := in(u.to.inTable())
 	if !wasRead || !isRead || before.Default == after.Default || u.meets(after.If) == no {
 		return s, false
 	}

@@ -147,8 +147,62 @@ func TestOtherFilesAreReadOrListed(t *testing.T) {
 
 func TestAVariableCanOverrideAProperty(t *testing.T) {
 	const refused = login + identity + secretIs + passphrase
-	expectPlan(t, withHome(t, refused, "a.env", "NACOS_AUTH_ENABLE=false"), "2.2.3", "2.5.1", "", "refuses the secret")
+	expectPlan(t, withHome(t, refused, "a.env", "NACOS_AUTH_ENABLE=false"), "2.2.3", "2.5.1", "", "not used without authentication")
 	expectPlan(t, withHome(t, refused, "a.env", "NACOS_AUTH_ENABLE=true\nNACOS_AUTH_TOKEN="+key), "2.2.3", "2.5.1", "token-secret")
+}
+
+func TestACertainVariableCanBeAProblem(t *testing.T) {
+	const (
+		on     = "NACOS_AUTH_ENABLE=true\r\nNACOS_AUTH_IDENTITY_KEY=a\r\nNACOS_AUTH_IDENTITY_VALUE=b\r\n"
+		token  = on + "NACOS_AUTH_TOKEN="
+		bad    = token + passphrase
+		filled = identity + secretIs + "${NACOS_AUTH_TOKEN:}"
+	)
+	for _, properties := range []string{"", filled} {
+		expect := func(problems string, files ...string) {
+			t.Helper()
+			expectPlan(t, withHome(t, properties, files...), "2.2.3", "2.5.1", problems, "!"+passphrase)
+		}
+
+		expect("token-secret", "a.env", bad)
+		expect("token-secret", "a.env", bad, "b.env", bad, "mysql.env", "MYSQL_USER=a")
+		expect("", "a.env", token+key)
+		expect("", "a.env", bad, "b.env", token+key)
+		expect("", "example.env", bad, "a.env", token+key)
+		expect("", "a.env", token+"$"+passphrase)
+		expect("", "a.env", token+"{{ "+passphrase+" }}")
+		expect("", "a.env", bad+"\nJAVA_OPT=-D"+secretIs+key)
+	}
+
+	expectPlan(t, withHome(t, identity+secretIs+key, "a.env", bad), "2.2.3", "2.5.1", "")
+	expectPlan(t, withHome(t, "", "a.env", on), "2.0.4", "2.3.0", "token-secret")
+	expectPlan(t, withHome(t, "", "a.env", on, "compose.yaml", ""), "2.0.4", "2.3.0", "")
+	expectPlan(t, withHome(t, "", "a.env", bad), "2.0.4", "3.0.3", "raft-format token-secret")
+	expectPlan(t, withHome(t, "", "a.env", token+key+"\nNACOS_APPLICATION_PORT=8850"), "2.0.4", "3.0.3", "raft-format")
+	expectPlan(t, withHome(t, "", "a.env", token+key+"\nSERVER_PORT=8850"), "2.5.1", "3.0.3", "renamed-property")
+	expectPlan(t, withHome(t, "", "a.env", "EMBEDDED_STORAGE=embedded"), "2.0.4", "2.1.2", "derby")
+	expectPlan(t, withHome(t, "", "a.env", "NACOS_SERVERS=a:8848 a:8849"), "1.4.8", "2.0.4", "raft-format port-conflict")
+	expectPlan(t, withHome(t, "server.port={{ port }}"), "2.2.3", "2.5.1", "")
+}
+
+func TestAContainerHasTheDefaultsOfItsImage(t *testing.T) {
+	g := NewWithT(t)
+	home, err := ReadHomeOrEnvironment(directory(t, "nacos.env", "MODE=cluster"))
+	g.Expect(err).To(Succeed())
+	expectPlan(t, Deployment{Home: home}, "2.2.3", "2.5.1", "", `connectionTimeout: from "3000" to "30000"`)
+	expectPlan(t, Deployment{Home: home}, "2.5.1", "3.2.2", "token-secret server-identity",
+		`accesslog.enabled: from "false" to "true"`, "!nacos.core.auth.enabled: from", "!Nacos 2.0 serves")
+	expectPlan(t, withHome(t, "", "a.env", "DB_POOL_CONNECTION_TIMEOUT=9000"), "2.2.3", "2.5.1", "", "!connectionTimeout: from")
+
+	g.Expect(ReadHomeOrEnvironment(directory(t, "nacos.env", "MODE=cluster", "application.properties", ""))).Error().To(HaveOccurred())
+	g.Expect(ReadHomeOrEnvironment(t.TempDir())).Error().To(HaveOccurred())
+}
+
+func TestAPlanWithoutProblemsFitsOneScreen(t *testing.T) {
+	d := withHome(t, "nacos.core.auth.default.token.expire.seconds=18000\nserver.error.include-message=ALWAYS", "conf/nacos-logback.xml", "")
+	p := NewPlan(d, mustParse(t, "1.4.8"), mustParse(t, "2.5.1"))
+	p.TakeRunbook()
+	NewWithT(t).Expect(strings.Count(p.ShortText(), "\n")).To(BeNumerically("<=", screenLines), p.ShortText())
 }
 
 func TestAnAssignmentKeepsItsValue(t *testing.T) {

@@ -48,11 +48,27 @@ func (p *Plan) ShortText() string {
 		b.WriteString("Not every step was rehearsed on real servers with these versions and this setup.\n")
 	}
 
-	b.WriteString("\nNot examined\n")
-	writeItems(&b, "       -", p.NotExamined...)
+	var list strings.Builder
+	writeItems(&list, "       -", p.NotExamined...)
 
-	return b.String() + "\n" + p.conclusion() + "\nAll notes with what to do, and the steps: --verbose\n"
+	end := p.conclusion() + "\nAll notes with what to do, and the steps: --verbose\n"
+	text := b.String() + "\nNot examined\n" + list.String() + "\n" + end
+	if strings.Count(text, "\n") <= screenLines {
+		return text
+	}
+
+	// A paragraph is shorter than the list.
+	var items []string
+	for _, item := range p.NotExamined {
+		items = append(items, plaintext.Cut(item, 200))
+	}
+	writeItems(&b, "Not examined:", strings.Join(items, " | "))
+
+	return b.String() + end
 }
+
+// screenLines leaves two lines of a terminal to the command.
+const screenLines = 22
 
 // Text returns a plan of NewPlan for a terminal.
 func (p *Plan) Text() string {

@@ -285,6 +285,19 @@ func TestNoNodeIsStoppedBeforeItsSuccessorHasStarted(t *testing.T) {
 	c.Expect(c.history(0, "2.5.1")).To(Equal("start 2.4.3, stop 2.4.3, start 2.5.1"))
 }
 
+func TestAProfileIsCarriedOverAndNoServerStartsWithIt(t *testing.T) {
+	const profile = "conf/application-default.properties"
+	c := newCluster(t, "dash", singleServer, "2.4.3", "2.5.1")
+	c.write(c.file(0, "2.4.3", profile), "server.tomcat.basedir=")
+	c.enter(0, "prepare_node_1")
+	c.refuses(0, command("try_start 2.5.1 server.port"), "does not work with the settings above")
+
+	c.write(c.file(0, "2.5.1", profile), "")
+	c.write(c.file(0, "2.5.1", "bin/startup.sh"), "# nohup java\ntouch '"+c.dir+"/has run'")
+	c.refuses(0, command("try_start 2.5.1 server.port"), "to start Java with nohup")
+	c.Expect(c.dir + "/has run").NotTo(BeAnExistingFile())
+}
+
 func TestNoNodeIsStoppedInDoubt(t *testing.T) {
 	c, stop, start := prepared(t, "bash", clusterOfTwo)
 	refusesWith := func(name, value, message string) {

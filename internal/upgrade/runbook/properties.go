@@ -15,6 +15,7 @@ func (h hop) prepareNode(s *step) string {
 		chain(h.renames()...),
 		when(h.leaves1x() && upgrade.NeedsFrom1xProperty(h.To), "set_property "+upgrade.From1xProperty+" true"),
 		"install_properties",
+		"copy_profiles",
 		when(h.IsCluster, "copy_members"),
 		"verified_on_node "+h.name("properties"))
 

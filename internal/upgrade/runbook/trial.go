@@ -1,6 +1,7 @@
 package runbook
 
 import (
+	"cmp"
 	"crypto/rand"
 	"fmt"
 	"io"
@@ -19,6 +20,7 @@ import (
 // of a version. They have only local settings, and a random value in place of each secret. The functions read these comments:
 //
 //	#say TEXT               a line for the operator
+//	#refused TEXT           a setting that the trial does not get, and that would break the node
 //	#login                  authentication is on
 //	#probe NAME URL TARGET  a probe of the pod, and where the trial must answer it; the URL is "-" if the trial cannot
 func WriteTrialSettings(out io.Writer, in io.Reader, version string) error {
@@ -48,6 +50,7 @@ func WriteTrialSettings(out io.Writer, in io.Reader, version string) error {
 	if asksForLogin(local, version) {
 		lines = append(lines, "#login")
 	}
+	lines = append(lines, n.refusedLines(version)...)
 	lines = append(lines, n.probeLines(version)...)
 
 	_, err = fmt.Fprintln(out, strings.Join(lines, "\n"))
@@ -83,7 +86,9 @@ func (n *nextNode) localSettings() (local spring.Properties, leftOut []string) {
 	}
 
 	for i, name := range leftOut {
-		if !printableName.MatchString(name) {
+		text, isProperty := n.properties[name]
+		isLoneWord := isProperty && !strings.Contains(name, ".") && strings.Trim(text, "= ") == ""
+		if isLoneWord || !printableName.MatchString(name) {
 			leftOut[i] = "(a name that can be part of a secret)"
 		}
 	}
@@ -116,6 +121,43 @@ func (n *nextNode) localValue(name string) (string, bool) {
 	}
 
 	return value, isLocal && len(missing) == 0
+}
+
+// refusedLines judges with the table what the trial cannot prove. No command corrects a mounted file, a profile or a variable.
+func (n *nextNode) refusedLines(version string) (lines []string) {
+	for _, name := range slices.Sorted(maps.Keys(n.properties)) {
+		setting, isKnown := upgrade.FindProperty(name)
+		text, missing := spring.ResolveWith(n.lookup, n.properties[name])
+		isOverridden := setting.OverriddenBy != "" && n.value(setting.OverriddenBy, "") != ""
+		if !isKnown || setting.IsLocal || isOverridden || len(missing) > 0 {
+			continue
+		}
+
+		reading, isRead := setting.In(version)
+		_, isValid := reading.Read(text)
+		isAlwaysUsed := isRead && len(reading.If) == 0 && reading.Needs == ""
+		switch {
+		case n.needsNewName(setting, text, version):
+			lines = append(lines, fmt.Sprintf("#refused %s: rename it to %s", setting.Name, setting.Renamed.To))
+		case isAlwaysUsed && !isValid && reading.Invalid == upgrade.StopsStart:
+			lines = append(lines, fmt.Sprintf("#refused %s: expected %s", setting.Name, reading.Expected()))
+		}
+	}
+
+	return lines
+}
+
+// needsNewName reports whether an old name stops the console, or loses a value that the deployment needs.
+func (n *nextNode) needsNewName(setting upgrade.Setting, text, version string) bool {
+	renamed := setting.Renamed
+	switch {
+	case !renamed.IsBetween("", version):
+		return false
+	case renamed.Old == upgrade.OldIsFatal:
+		return cmp.Or(n.value("nacos.deployment.type", ""), "merged") == "merged"
+	}
+
+	return renamed.Old == upgrade.OldIsIgnored && setting.IsVital && text != "" && n.value(renamed.To, "") == ""
 }
 
 // characterKinds are the sets within which no decoder of Nacos makes a difference.

@@ -19,13 +19,6 @@ import (
 
 const imageHome = "/home/nacos"
 
-// scriptVariables become properties of Java in the start script of the images. The other variables are placeholders in their files.
-var scriptVariables = map[string]string{
-	"NACOS_AUTH_ENABLE":         "nacos.core.auth.enabled",
-	"NACOS_AUTH_ADMIN_ENABLE":   "nacos.core.auth.admin.enabled",
-	"NACOS_AUTH_CONSOLE_ENABLE": "nacos.core.auth.console.enabled",
-}
-
 // readDefinition adds the variables and the mounted files of the next container to the sources of the new image.
 func (n *nextNode) readDefinition(records map[string][]string, version string) (err error) {
 	name := strings.Join(records["@name"], "")
@@ -44,7 +37,7 @@ func (n *nextNode) readDefinition(records map[string][]string, version string) (
 	}
 
 	n.arguments = n.words("JAVA_OPT")
-	for variable, property := range scriptVariables {
+	for variable, property := range upgrade.ScriptVariables {
 		n.isUsed[variable] = true
 		if value := n.variables[variable]; value != "" {
 			n.arguments = append(n.arguments, "-D"+property+"="+value)

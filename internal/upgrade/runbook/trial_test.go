@@ -31,7 +31,7 @@ func settingsFor(g *WithT, version string, records ...string) (string, spring.Pr
 
 func TestATrialGetsNoSecretAndOnlyLocalSettings(t *testing.T) {
 	g := NewWithT(t)
-	file := "my.setting=production\nproduction0123\n"
+	file := "my.setting=production\nproduction0123\nproductionQ==\n"
 	for _, s := range upgrade.Settings() {
 		if s.IsSecret || !s.IsLocal {
 			file += strings.ReplaceAll(s.Name, "*", "0") + "=production\n"
@@ -119,5 +119,23 @@ func TestWhereTheTrialAnswersAProbe(t *testing.T) {
 		_, line, _ := strings.Cut(text, "#probe livenessProbe ")
 		url, _, _ := strings.Cut(line, " ")
 		g.Expect(url).To(Equal(c[3]), c[2])
+	}
+}
+
+func TestTheTableJudgesWhatTheTrialLeavesOut(t *testing.T) {
+	g := NewWithT(t)
+	for _, c := range [][3]string{ // version, properties, the refused property
+		{"2.5.1", "server.tomcat.basedir=", "server.tomcat.basedir"},
+		{"2.0.4", "server.tomcat.basedir=", ""},
+		{"2.5.1", "server.port=${PORT:8848}\ndb.num=\nnacos.cmdb.dumpTaskInterval=${random.int}", ""},
+		{"3.0.3", "server.port=${PORT:8848}", "server.port"},
+		{"3.0.3", "server.port=8848\nnacos.deployment.type=server", ""},
+		{"3.3.0", "spring.datasource.platform=mysql", "spring.datasource.platform"},
+		{"3.3.0", "spring.datasource.platform=mysql\nspring.sql.init.platform=mysql", ""},
+	} {
+		text, _ := settingsFor(g, c[0], mainFile+c[1])
+		_, line, _ := strings.Cut(text, "#refused ")
+		name, _, _ := strings.Cut(line, ":")
+		g.Expect(name).To(Equal(c[2]), c[1])
 	}
 }

@@ -135,7 +135,7 @@ func (f *checkFlags) run(c *cobra.Command) error {
 
 func (f *checkFlags) read(c *cobra.Command) (d plan.Deployment, err error) {
 	if f.home != "" {
-		if d.Home, err = plan.ReadHome(f.home); err != nil {
+		if d.Home, err = plan.ReadHomeOrEnvironment(f.home); err != nil {
 			return d, exit.Usage("--home: %w", err)
 		}
 	}

@@ -47,6 +47,16 @@ install_properties() (
     mv -f "$conf.part" "$conf" && rm -f "$NEW/conf/draft" || fail "Cannot write to $NEW/conf. Make room, and paste the block again."
 )
 
+# Copies the files that Spring reads besides application.properties, unless you have put them into NEW. They can name the database.
+copy_profiles() (
+  set +f
+  for file in "$OLD"/conf/application-*.properties "$OLD"/conf/application*.yml "$OLD"/conf/application*.yaml; do
+    copy=${NEW:?}/conf/${file##*/}
+    [ -f "$file" ] && [ ! -e "$copy" ] || continue
+    cp -pL "$file" "$copy.part" && mv -f "$copy.part" "$copy" || fail "Cannot write to $NEW/conf."
+  done
+)
+
 # Copies the list of members, if the node has one.
 copy_members() (
   [ ! -e "$OLD/conf/cluster.conf" ] || cat "$OLD/conf/cluster.conf" >|"${NEW:?}/conf/cluster.conf" || fail "Cannot write to $NEW/conf."

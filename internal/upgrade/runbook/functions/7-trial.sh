@@ -25,8 +25,10 @@ new_trial_folder() (
   echo "$trial"
 )
 
-# Prints the command and the variables that the start script of the trial would give to nohup, each ended by a zero byte.
+# Prints the command and the variables that the start script of the trial would give to nohup, each ended by a zero byte. A script
+# without nohup is not run, because it would start a server with the live settings.
 start_records() (
+  grep -qE '^([^#]*([;&(]|then|else))?[[:space:]]*nohup[[:space:]]' "$trial/bin/startup.sh" || exit 0
   use_java
   cd "$trial" >/dev/null || exit
   timeout 60 bash -c 'nohup() { printf "@argument=%s\0" "$@" >&3; cat /proc/self/environ >&3; }; trap wait EXIT; . "$0"' \
@@ -76,6 +78,13 @@ trial_settings() (
 # Prints the comments of one kind in the settings of the trial, and fails if there is none.
 trial_comments() (
   printf '%s\n' "$settings" | sed -n "s/^#$1 *//p" | grep '^'
+)
+
+# Says what the trial leaves out, and demands that none of those settings is known to break the new version.
+check_trial_settings() (
+  trial_comments say || exit
+  ! trial_comments refused >&2 ||
+    fail "The new version does not work with the settings above. The node still runs. Correct them for the new node, and paste the block again."
 )
 
 # Prints those options of Java on the input that name no port, file or database of the running node.
@@ -195,7 +204,7 @@ try_start() (
   trap 'kill -9 $(node_processes "$trial") 2>/dev/null; wait_for has_ended "$trial"; rm -rf "$trial"' EXIT
   trap 'exit 1' HUP INT TERM
 
-  settings=$(trial_settings "$1" "$2" "$port") && trial_comments say && start_trial || exit
+  settings=$(trial_settings "$1" "$2" "$port") && check_trial_settings && start_trial || exit
   wait_for trial_has_begun && prove_trial "$1" "http://127.0.0.1:$port/nacos"
 )
 

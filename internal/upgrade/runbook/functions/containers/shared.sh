@@ -177,6 +177,6 @@ try_image() (
     fail "Cannot start a trial of $NEW, or run curl in it. Remove the cause above, or try the image elsewhere and enter TRIAL=skip."
 
   in_trial tail -c 1000000 /home/nacos/target/nacos-server.jar </dev/null | jar_has_version "$1" "$NEW" &&
-    settings=$(trial_settings "$1" "$2" 8848) && trial_comments say && start_trial &&
+    settings=$(trial_settings "$1" "$2" 8848) && check_trial_settings && start_trial &&
     prove_trial "$1" http://127.0.0.1:8848/nacos && check_probes "$3"
 )
