@@ -256,7 +256,7 @@ func TestNoNodeIsStoppedBeforeItsSuccessorHasStarted(t *testing.T) {
 	c.set(0, operator.Variables{"TMPDIR": c.dir + "/tmp", "CUSTOM_NACOS_MEMORY": "-Xmx4096m"})
 	c.refuses(0, replace, "a heap of 2048 MB, and would get 4096 MB")
 
-	c.set(0, operator.Variables{"NEW_HEAP": "4096", "WAIT": "1"})
+	c.set(0, operator.Variables{"NEW_HEAP": "4096"})
 	c.refuses(0, replace, "A trial of Nacos 2.5.1 has not started")
 
 	// The trial gets the local settings, and nothing else from the properties or from the start script.
