@@ -118,18 +118,42 @@ func (b *build) canStartFast() bool {
 	return b.failed.Load() <= b.started.Load()+allowedFailures && b.entry.exists()
 }
 
-// attempts returns Program.Attempt. Until the build has started with "java -jar", the first node that the program starts always does
-// so. A broken package thus fails in every cluster.
-func (b *build) attempts(l launcher) func(process.Place) (process.Attempt, error) {
-	var firstNode atomic.Pointer[int]
-	return func(p process.Place) (process.Attempt, error) {
-		firstNode.CompareAndSwap(nil, &p.Node)
+// starter chooses the kind of each start for the nodes of one program, which have the same settings.
+type starter struct {
+	build    *build
+	launcher launcher
 
-		testsPackage := b.ordinaryStart.Load() == 0 && p.Node == *firstNode.Load()
-		if testsPackage || !b.canStartFast() {
-			return b.ordinaryAttempt(l, p)
-		}
-		return b.fastAttempt(l, p)
+	firstNode atomic.Pointer[int]
+	// usedHomes has the home of each node that has been started.
+	usedHomes sync.Map
+	// isProven says that a fast start has worked. The server is to blame for each later failure.
+	isProven atomic.Bool
+}
+
+// attempt is Program.Attempt. Until the build has started with "java -jar", the first node always does so. A broken package thus fails
+// in every cluster. No restart can fall back, because the second start would hide a crash on the stored data.
+func (s *starter) attempt(p process.Place) (process.Attempt, error) {
+	s.firstNode.CompareAndSwap(nil, &p.Node)
+	_, isRestart := s.usedHomes.LoadOrStore(p.Home, true)
+
+	testsPackage := s.build.ordinaryStart.Load() == 0 && p.Node == *s.firstNode.Load()
+	if testsPackage || (isRestart && !s.isProven.Load()) || !s.build.canStartFast() {
+		return s.build.ordinaryAttempt(s.launcher, p)
+	}
+
+	command, err := s.launcher.command(p, s.build.unpacked())
+	return process.Attempt{
+		Command: command, LastAddress: s.launcher.lastAddress(p), CanFallBack: !s.isProven.Load(), Hangs: s.build.hangs, Finished: s.count,
+	}, err
+}
+
+func (s *starter) count(outcome process.Outcome) {
+	switch outcome {
+	case process.Started:
+		s.build.started.Add(1)
+		s.isProven.Store(true)
+	case process.Failed:
+		s.build.failed.Add(1)
 	}
 }
 
@@ -162,27 +186,17 @@ func (b *build) ordinaryAttempt(l launcher, p process.Place) (process.Attempt, e
 	}}, nil
 }
 
-func (b *build) fastAttempt(l launcher, p process.Place) (process.Attempt, error) {
+// unpacked returns the arguments of the fast start.
+func (b *build) unpacked() []string {
 	code := []string{"-cp", b.joinedJars(), b.mainClass}
 	if b.hasArchive() { // Java ignores an archive that is damaged, or that does not fit its options
 		code = append([]string{"-Xshare:auto", "-XX:+VerifySharedSpaces", "-XX:SharedArchiveFile=" + b.archive()}, code...)
 	}
-
-	command, err := l.command(p, code)
-	return process.Attempt{Command: command, LastAddress: l.lastAddress(p), IsFast: true, Hangs: b.hangs, Finished: b.count}, err
+	return code
 }
 
 // hangs suspects the fast start only until it has worked once. After that, a second start would hide a defect of the server.
 func (b *build) hangs(took time.Duration) bool {
 	ordinary := time.Duration(b.ordinaryStart.Load())
 	return b.started.Load() == 0 && ordinary > 0 && took > max(3*ordinary, time.Minute)
-}
-
-func (b *build) count(outcome process.Outcome) {
-	switch outcome {
-	case process.Started:
-		b.started.Add(1)
-	case process.Failed:
-		b.failed.Add(1)
-	}
 }

@@ -119,7 +119,7 @@ for a; do case $a in -XX:SharedArchiveFile=*) echo > "${a#*=}"; esac; done`)}
 		return func(node int, outcome process.Outcome) []string {
 			place := process.Place{Node: node, Address: netip.MustParseAddrPort("127.0.0.1:12345"), Home: t.TempDir()}
 			a, err := program.Attempt(place)
-			g.Expect(a.IsFast, err).To(Equal(slices.Contains(a.Command.Args, "a.Main")))
+			g.Expect(err).To(Succeed())
 
 			write(t, filepath.Join(place.Home, classLog), "")
 			a.Finished(outcome)
@@ -135,6 +135,23 @@ for a; do case $a in -XX:SharedArchiveFile=*) echo > "${a#*=}"; esac; done`)}
 
 	g.Eventually(newCluster(), time.Minute).WithArguments(0, process.Interrupted).Should(ContainElement(HaveSuffix("classes.jsa")))
 	g.Eventually(start, time.Minute).WithArguments(0, process.Failed).Should(ContainElement("-jar"))
+}
+
+func TestNoSecondStartHidesACrashAtARestart(t *testing.T) {
+	g, d := NewWithT(t), newBuild(t)
+	program, _, err := d.Program(t.Context(), Settings{Java: javaHome(t, "17")})
+	g.Expect(err).To(Succeed())
+
+	homes := []string{t.TempDir(), t.TempDir(), t.TempDir()}
+	for i, step := range []struct {
+		node                int
+		isFast, canFallBack bool
+	}{{0, false, false}, {0, false, false}, {1, true, true}, {1, true, false}, {0, true, false}, {2, true, false}} {
+		a, err := program.Attempt(process.Place{Node: step.node, Address: netip.MustParseAddrPort("127.0.0.1:12345"), Home: homes[step.node]})
+		g.Expect(a.CanFallBack, err).To(Equal(step.canFallBack), "start %d", i)
+		g.Expect(slices.Contains(a.Command.Args, "a.Main")).To(Equal(step.isFast), "start %d", i)
+		a.Finished(process.Started)
+	}
 }
 
 func TestTheClassListHasOnlyClassesFromFiles(t *testing.T) {

@@ -68,7 +68,7 @@ func (d *Distribution) Program(ctx context.Context, s Settings) (*process.Progra
 	}
 
 	b.awaitOrdinaryStart(ctx)
-	program.Attempt = b.attempts(l)
+	program.Attempt = (&starter{build: b, launcher: l}).attempt
 	return program, description, nil
 }
 

@@ -15,8 +15,8 @@ type Attempt struct {
 	Command supervisor.Command
 	// LastAddress is the address that the server opens at the end of its start.
 	LastAddress netip.AddrPort
-	// IsFast says that the server is not to blame for a failure: Program.Command then starts it again.
-	IsFast bool
+	// CanFallBack says that the server is not to blame for a failure: Program.Command then starts it again.
+	CanFallBack bool
 	// Hangs, if not nil, reports whether a start that has taken so long has failed.
 	Hangs func(time.Duration) bool
 	// Finished is called once, before the next start of the server.
@@ -58,7 +58,7 @@ func (s *Server) attempt(p *Program) error {
 	}
 
 	ctx, cancel := context.WithCancel(context.Background())
-	w := &watch{canFallBack: a.IsFast, cancel: cancel, done: make(chan struct{})}
+	w := &watch{canFallBack: a.CanFallBack, cancel: cancel, done: make(chan struct{})}
 	s.watch.Store(w)
 
 	go func() {
@@ -67,7 +67,7 @@ func (s *Server) attempt(p *Program) error {
 
 		outcome, reason := s.awaitOutcome(ctx, a)
 		a.Finished(outcome)
-		if outcome == Failed && a.IsFast {
+		if outcome == Failed && a.CanFallBack {
 			s.fallBack(p, reason)
 		}
 	}()

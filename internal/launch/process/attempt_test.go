@@ -25,12 +25,12 @@ func TestOnlyAFailedFastStartIsRepeated(t *testing.T) {
 		outcome         Outcome
 		status          string
 	}{
-		"ends":          {attempt: Attempt{Command: ends, IsFast: true}, outcome: Failed, status: second},
-		"hangs":         {attempt: Attempt{Command: runs, IsFast: true, Hangs: func(time.Duration) bool { return true }}, outcome: Failed, status: second},
-		"cannot run":    {attempt: Attempt{Command: supervisor.Command{Args: []string{"/none"}}, IsFast: true}, outcome: Failed, status: second},
+		"ends":          {attempt: Attempt{Command: ends, CanFallBack: true}, outcome: Failed, status: second},
+		"hangs":         {attempt: Attempt{Command: runs, CanFallBack: true, Hangs: func(time.Duration) bool { return true }}, outcome: Failed, status: second},
+		"cannot run":    {attempt: Attempt{Command: supervisor.Command{Args: []string{"/none"}}, CanFallBack: true}, outcome: Failed, status: second},
 		"is ordinary":   {attempt: Attempt{Command: ends}, outcome: Failed, status: first},
-		"crashes later": {attempt: Attempt{Command: ends, IsFast: true}, opens: true, outcome: Started, status: first},
-		"is killed":     {attempt: Attempt{Command: runs, IsFast: true}, isKilled: true, outcome: Interrupted, status: "signal: killed"},
+		"crashes later": {attempt: Attempt{Command: ends, CanFallBack: true}, opens: true, outcome: Started, status: first},
+		"is killed":     {attempt: Attempt{Command: runs, CanFallBack: true}, isKilled: true, outcome: Interrupted, status: "signal: killed"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
