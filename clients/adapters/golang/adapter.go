@@ -8,10 +8,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/netip"
+	"net"
 	"os"
 	"path/filepath"
 	"runtime/debug"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -148,11 +149,16 @@ func settings(c adapter.Command) (vo.NacosClientParam, error) {
 	}
 	param := vo.NacosClientParam{ClientConfig: config}
 	for _, server := range c.Servers {
-		address, err := netip.ParseAddrPort(server)
+		host, portText, err := net.SplitHostPort(server)
 		if err != nil {
 			return param, err
 		}
-		param.ServerConfigs = append(param.ServerConfigs, *constant.NewServerConfig(address.Addr().String(), uint64(address.Port())))
+
+		port, err := strconv.ParseUint(portText, 10, 16)
+		if err != nil {
+			return param, err
+		}
+		param.ServerConfigs = append(param.ServerConfigs, *constant.NewServerConfig(host, port))
 	}
 	return param, nil
 }

@@ -126,14 +126,14 @@ func closeAll(files ...*os.File) {
 }
 
 // noProxy returns the variables that keep the host names of scenarios away from a proxy, which would look them up itself.
-func noProxy() []string {
-	hosts := cmp.Or(os.Getenv("no_proxy"), os.Getenv("NO_PROXY"))
-	if hosts == "*" {
-		return nil
+func noProxy() (variables []string) {
+	for _, name := range []string{"no_proxy", "NO_PROXY"} {
+		hosts := cmp.Or(os.Getenv(name), os.Getenv("no_proxy"), os.Getenv("NO_PROXY"))
+		if hosts != "*" {
+			variables = append(variables, name+"="+strings.TrimPrefix(hosts+",localhost,.invalid", ","))
+		}
 	}
-
-	hosts = strings.TrimPrefix(hosts+",localhost,.invalid", ",")
-	return []string{"no_proxy=" + hosts, "NO_PROXY=" + hosts}
+	return variables
 }
 
 // InProcess returns a starter for a function, which must return when its input or its context ends.

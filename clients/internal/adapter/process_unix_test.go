@@ -41,3 +41,12 @@ func TestInRealTimeNoChildOutlivesTheAdapter(t *testing.T) {
 		t.Errorf("expected that process %d has ended, found %v", child, err)
 	}
 }
+
+func TestAdaptersKeepBothListsOfHostsWithoutProxy(t *testing.T) {
+	t.Setenv("no_proxy", "a")
+	t.Setenv("NO_PROXY", "b")
+
+	if found := noProxy(); len(found) != 2 || found[0] != "no_proxy=a,localhost,.invalid" || found[1] != "NO_PROXY=b,localhost,.invalid" {
+		t.Errorf("expected both lists with the names of scenarios, found %q", found)
+	}
+}

@@ -2,6 +2,7 @@ package suite
 
 import (
 	"net"
+	"regexp"
 	"strings"
 	"time"
 
@@ -13,6 +14,9 @@ import (
 
 // unknownHost has a label that does not fit into a DNS query, so its look-up fails without a name server.
 var unknownHost = strings.Repeat("x", 64) + ".invalid"
+
+// malformedName matches how Python and OkHttp refuse unknownHost before any look-up. A name that is only unknown gets another error.
+var malformedName = regexp.MustCompile(`(?i)label (empty or )?too long|'idna' codec|invalid URL host`)
 
 const (
 	callToLocalhost = "call to localhost"
@@ -92,8 +96,17 @@ func skipsUnknownName(kind adapter.Capability) Verify {
 		if create := t.Call("create " + string(kind)); create != nil && create.Answer.Error != "" {
 			return trace.NotApplicable("the client refuses the list with the unknown name: the call %s", create.Problem())
 		}
-		return findsHealthyServer("while one of two names could not be looked up")(kind)(t)
+		return unlessNameIsRefused(t, findsHealthyServer("while one of two names could not be looked up")(kind)(t))
 	}
+}
+
+// unlessNameIsRefused returns the result, but no failure of a library that has taken unknownHost for a malformed name.
+func unlessNameIsRefused(t *trace.Trace, result trace.Result) trace.Result {
+	refused := trace.First(t.Calls, func(c *trace.Call) bool { return malformedName.MatchString(c.Answer.Error) })
+	if refused != nil && result.Failed() {
+		return trace.NotApplicable("the client refuses the long name without a look-up: the call %s", refused.Problem())
+	}
+	return result
 }
 
 func hasRegisteredByName(t *trace.Trace) trace.Result {
@@ -102,7 +115,8 @@ func hasRegisteredByName(t *trace.Trace) trace.Result {
 
 // recoversBesideUnknownName blames the name only if the client that knows only localhost has recovered.
 func recoversBesideUnknownName(t *trace.Trace) trace.Result {
-	return provided(restoresInstanceOf(ofKind(adapter.Naming, callToLocalhost)), restoresInstanceOf("write of "+string(adapter.Naming)))(t)
+	recovers := provided(restoresInstanceOf(ofKind(adapter.Naming, callToLocalhost)), restoresInstanceOf("write of "+string(adapter.Naming)))
+	return unlessNameIsRefused(t, recovers(t))
 }
 
 // restoresInstanceOf returns a check that the instance of a step is back after a cut.

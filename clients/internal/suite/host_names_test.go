@@ -1,0 +1,21 @@
+package suite
+
+import (
+	"testing"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
+	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+)
+
+func TestOnlyAFailedLookUpIsBlamedOnTheClient(t *testing.T) {
+	for text, fails := range map[string]bool{
+		"encoding with 'idna' codec failed (UnicodeError: label empty or too long)": false,
+		"java.net.UnknownHostException: " + unknownHost:                             true,
+		"getaddrinfo ENOTFOUND " + unknownHost:                                      true,
+	} {
+		recording := &trace.Trace{Calls: []*trace.Call{{Answer: adapter.Message{Type: adapter.TypeAnswer, Error: text}}}}
+		if result := unlessNameIsRefused(recording, trace.Fail(trace.Wrong, "the call failed")); result.Failed() != fails {
+			t.Errorf("%s: expected a failure: %t, found %+v", text, fails, result)
+		}
+	}
+}
