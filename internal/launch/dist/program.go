@@ -88,7 +88,7 @@ func (l launcher) command(p process.Place, code []string) (supervisor.Command, e
 		return supervisor.Command{}, fmt.Errorf("write the configuration of node %d: %w", p.Node, err)
 	}
 	for path, content := range l.settings.Files {
-		if err := writeBelow(p.Home, path, content); err != nil {
+		if err := writeInHome(p.Home, path, content); err != nil {
 			return supervisor.Command{}, err
 		}
 	}
@@ -141,7 +141,7 @@ func (d *Distribution) args(j java, p process.Place, s Settings, code ...string)
 	return args
 }
 
-func writeBelow(dir, path, content string) error {
+func writeInHome(dir, path, content string) error {
 	if !filepath.IsLocal(path) {
 		return fmt.Errorf("expected a path in the home directory of the server, found %q", path)
 	}
