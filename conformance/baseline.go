@@ -67,7 +67,7 @@ func (b *Baseline) complete(log *reports.Log) {
 	f.Symptoms = map[string][]reports.Symptom{}
 
 	for _, r := range log.Results {
-		if r.Verdict != reports.NotRun && r.Verdict != reports.Inapplicable {
+		if r.Code == reports.AnswersKept || (r.Verdict != reports.NotRun && r.Verdict != reports.Inapplicable) {
 			f.Verdicts[r.Check] = r.Verdict
 		}
 		if r.Verdict.IsFailure() {

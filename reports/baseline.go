@@ -24,7 +24,7 @@ type BaselineRun struct {
 // Baseline is what the log of a run keeps of its baseline.
 type Baseline struct {
 	Run BaselineRun `json:"run"`
-	// Verdicts are by check. They lack the checks that have not run or did not apply.
+	// Verdicts are by check. They lack the checks that have not run or did not apply, apart from checks with the code AnswersKept.
 	Verdicts map[string]Verdict `json:"verdicts"`
 	// Symptoms are by failed check. Baselines of release 0.6.0 lack them.
 	Symptoms map[string][]Symptom `json:"symptoms,omitempty"`
@@ -109,6 +109,8 @@ const (
 	DiffersFromNacos = "differs-from-nacos"
 	// NoRequest is for a check that does not apply, because a request of the server has not come in time. Another check judges that.
 	NoRequest = "no-request"
+	// AnswersKept is for a check that does not apply, because it has only collected answers for a later comparison.
+	AnswersKept = "no-answers"
 )
 
 // addErrors gives the new errors of the run to their checks.
@@ -166,12 +168,25 @@ func (c *CheckResult) differenceOfVerdict(before Verdict, expectations []Expecta
 	hasCases := c.Baseline != nil && c.Baseline.Compared > 0
 
 	switch {
-	case before == Pass && c.Verdict == Inapplicable && c.Code != NoRequest:
+	case before == Pass && c.Verdict == Inapplicable && c.Code != NoRequest && !c.cannotBeCompared():
 		return []Difference{{Case: c.ID, Kind: ChangedBehaviour, Cause: "A check that has passed no longer applies", Detail: c.Reason, Value: c.Code}}
 	case failed(before) && c.Verdict == Pass && !mayPass && !hasCases:
 		return []Difference{{Case: c.ID, Kind: FailureGone, Cause: "A check no longer fails", Detail: c.Sentence, Value: string(Pass)}}
 	}
 	return nil
+}
+
+// cannotBeCompared reports whether the run, and not the server, keeps a check from applying: the check now has other cases than the
+// baseline, or the flags allow no server with other settings.
+func (c CheckResult) cannotBeCompared() bool {
+	const sweepArea = "sweep"
+	hasOtherCases := c.Baseline != nil && c.Baseline.NotInBaseline > 0
+	return hasOtherCases || (c.Area == sweepArea && c.Obstacle == ObstacleSetting)
+}
+
+// hasOnlyKeptAnswers reports whether a run without a baseline has no verdict, but has made a baseline.
+func (r *Run) hasOnlyKeptAnswers() bool {
+	return r.Baseline == nil && r.Summary.Ran() == 0 && slices.ContainsFunc(r.Checks, func(c CheckResult) bool { return c.Code == AnswersKept })
 }
 
 // addDifferences also makes the comparison a copy, because it belongs to the log.
@@ -242,13 +257,14 @@ func (r *Run) baselineStatements(b *Baseline) []Statement {
 
 		before := b.Verdicts[c.ID]
 		hasCases := c.Baseline != nil && c.Baseline.Compared+c.Baseline.Undecided > 0
+		isLeftOut := c.Verdict == NotRun || (c.Verdict == Inapplicable && c.Baseline == nil && c.Code != AnswersKept)
 		switch {
 		case c.Expectation.Excuse == ExcuseNoResultInBaseline:
 			newChecks++
 			checks = append(checks, fmt.Sprintf("%s is %s, and %s: %s", c.ID, c.Verdict, noResultInBaseline, c.found()))
 		case before == "" && groupOf(c) != "" && !hasCases:
 			newChecks++
-		case before != "" && c.Verdict == NotRun && r.Stop == nil && !(b.Run.IsNarrowed && c.isUnselected()):
+		case before != "" && isLeftOut && r.Stop == nil && !(b.Run.IsNarrowed && c.isUnselected()):
 			goneChecks++
 			checks = append(checks, fmt.Sprintf("%s has not run now: %s", c.ID, c.Reason))
 		}

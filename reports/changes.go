@@ -19,6 +19,8 @@ type entry struct {
 	Differences []checkDifference
 	// Checks have an unexpected result for another reason than their differences.
 	Checks []CheckResult
+	// sharesChecksWith has the numbers of the other failing entries that the checks of this entry show.
+	sharesChecksWith []int
 }
 
 // checkDifference is a difference with the id of its check.
@@ -150,7 +152,30 @@ func (r *Run) changes() []entry {
 	for i := range entries {
 		entries[i].Number = i + 1
 	}
+
+	noteSharedChecks(entries)
 	return entries
+}
+
+func noteSharedChecks(entries []entry) {
+	numbers := map[string][]int{} // by check
+	for _, e := range entries {
+		for _, id := range e.checkIDs() {
+			if e.Fails() {
+				numbers[id] = append(numbers[id], e.Number)
+			}
+		}
+	}
+
+	for i, e := range entries {
+		var all []int
+		for _, id := range e.checkIDs() {
+			all = append(all, numbers[id]...)
+		}
+
+		slices.Sort(all)
+		entries[i].sharesChecksWith = slices.DeleteFunc(slices.Compact(all), func(n int) bool { return n == e.Number })
+	}
 }
 
 // worstFirst orders entries of one impact too: server errors, then changes of ordinary requests, then the most cases.

@@ -116,6 +116,9 @@ func (c *console) explainEntry(e entry) {
 		c.commands("script", e.Script()...)
 		c.commands("again", e.Again(c.run))
 		c.commands("accept", e.Accept(c.run))
+		if warning := e.AlsoAccepted(); warning != "" {
+			c.field("warning", warning)
+		}
 	}
 	c.line("")
 }

@@ -161,3 +161,51 @@ func TestShortenedValueShowsItsDifference(t *testing.T) {
 		}
 	}
 }
+
+func TestExitOfACheckThatOnlyComparesAnswers(t *testing.T) {
+	kept := Result{Verdict: Inapplicable, Code: AnswersKept, Baseline: &BaselineComparison{NotInBaseline: 1}}
+	for name, row := range map[string]struct {
+		before Verdict
+		now    Result
+		exit   int
+	}{
+		"its server does not start":  {Inapplicable, Result{Verdict: Untestable}, ExitFailed},
+		"its scenario does not end":  {Inapplicable, Result{Verdict: Inconclusive}, ExitInconclusive},
+		"it has other cases":         {Pass, kept, ExitExpected},
+		"the flags forbid its start": {Pass, Result{Verdict: Inapplicable, Obstacle: ObstacleSetting}, ExitExpected},
+		"the server excludes it":     {Pass, Result{Verdict: Inapplicable}, ExitFailed},
+	} {
+		t.Run(name, func(t *testing.T) {
+			log := gateLog()
+			row.now.Check = "aged"
+			log.Header.Baseline.Verdicts["aged"] = row.before
+			log.Plan.Checks = append(log.Plan.Checks, PlannedCheck{ID: "aged", Area: "sweep"})
+			log.Results = append(log.Results, row.now)
+
+			g := NewWithT(t)
+			run := Assemble(log)
+			g.Expect(run.Exit).To(Equal(row.exit))
+			g.Expect(run.hasStatement("not-compared")).To(Equal(row.exit == ExitExpected))
+		})
+	}
+}
+
+func TestKeepingAnswersIsEnoughOnlyWithoutABaseline(t *testing.T) {
+	g := NewWithT(t)
+	log := gateLog()
+	log.Results = []Result{{Check: "cases", Verdict: Inapplicable, Code: AnswersKept}}
+	log.Header.Baseline.Verdicts = nil
+	g.Expect(Assemble(log).Exit).To(Equal(ExitUsage))
+
+	log.Header.Baseline = nil
+	g.Expect(Assemble(log).Exit).To(Equal(ExitExpected))
+}
+
+func TestSummaryHasNoMisleadingCommands(t *testing.T) {
+	long := lostProperty("port")
+	long.Requests = []string{"curl '" + strings.Repeat("a", 1000) + "'"}
+
+	g := NewWithT(t)
+	g.Expect(gateMarkdown(Assemble(gateLog(long)))).NotTo(Or(ContainSubstring("curl '"), ContainSubstring("also accepts")))
+	g.Expect(gateMarkdown(Assemble(gateLog(long, lostProperty("weight"))))).To(ContainSubstring("also accepts cases of other changes (2)"))
+}

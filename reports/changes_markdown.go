@@ -76,7 +76,10 @@ func (e entry) markdown(run *Run) string {
 		fmt.Fprintf(&b, "```diff\n@@ %s @@\n- %s\n+ %s\n", plaintext.Line(lastOf(d.Subject, longestTitle)),
 			plaintext.Line(d.Before.String()), plaintext.Line(d.After.String()))
 		for _, request := range e.Differences[0].Requests {
-			fmt.Fprintf(&b, "$ %s\n", plaintext.Line(plaintext.Cut(request, longestCommand)))
+			if len(request) > longestCommand { // a command that ends within quotes would turn the data of the next command into code
+				request = "# " + HTMLFile + " has this long request."
+			}
+			fmt.Fprintf(&b, "$ %s\n", plaintext.Line(request))
 		}
 		b.WriteString("```\n\n")
 	} else {
@@ -93,6 +96,7 @@ func (e entry) markdown(run *Run) string {
 	item("To repeat it", e.Again(run))
 	if command := e.Accept(run); e.Fails() && len(command) <= longestCommand {
 		item("To accept it", command)
+		item("Warning", e.AlsoAccepted())
 	}
 	return b.String() + "</details>\n\n"
 }

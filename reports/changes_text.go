@@ -6,6 +6,7 @@ import (
 	"html"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -183,6 +184,20 @@ func (e entry) Accept(r *Run) string {
 	return plaintext.Line(r.Command + " --select " + strings.Join(e.checkIDs(), ",") + " " + r.acceptFlag())
 }
 
+// AlsoAccepted returns a warning about the other entries that the command of Accept writes, or "".
+func (e entry) AlsoAccepted() string {
+	const mostNumbers = 10
+	if len(e.sharesChecksWith) == 0 {
+		return ""
+	}
+
+	var numbers []string
+	for _, n := range e.sharesChecksWith {
+		numbers = append(numbers, strconv.Itoa(n))
+	}
+	return "That also accepts cases of other changes (" + plaintext.List(numbers, ", ", mostNumbers) + "): delete those from the file."
+}
+
 func (r *Run) acceptFlag() string {
 	return "--write-expectations " + plaintext.ShellWord(cmp.Or(r.Baseline.Expectations, "known.yaml"))
 }
@@ -318,7 +333,7 @@ func (e entry) Script() []string {
 	d := e.Differences[at]
 	lines := []string{"# " + scriptVariables}
 	if d.needsGRPC() {
-		lines = append(lines, "# curl cannot send the requests in comments, so the answers can differ. nacos-tck sends all of them.")
+		lines = append(lines, "# curl cannot take the steps in comments, so the answers can differ. nacos-tck takes all of them.")
 	}
 	if len(d.Setup) > 0 {
 		lines = slices.Concat(lines, []string{"# The set-up. Its data stays on the server."}, d.Setup)

@@ -59,7 +59,9 @@ func (r *Run) doubts() []string {
 	if r.Stop != nil {
 		doubts = append(doubts, "not complete: "+r.Stop.Reason)
 	}
-	if r.Summary.Ran() == 0 && r.Upgrade == nil { // the summary of an upgrade says how far it came
+	if r.hasOnlyKeptAnswers() {
+		doubts = append(doubts, "nothing was compared: the answers of this run are kept for a later run with --baseline")
+	} else if r.Summary.Ran() == 0 && r.Upgrade == nil { // the summary of an upgrade says how far it came
 		doubts = append(doubts, "no check ran: nothing was tested")
 	}
 	return append(doubts, r.Cleanup.Failures()...)

@@ -27,7 +27,7 @@ func (b *Baseline) standingOf(c CheckResult) Standing {
 		return c.Expectation
 	case c.Code == DiffersFromNacos && !failed(before):
 		return Standing{Status: Expected, Excuse: ExcuseDecidedByBaseline, Reason: decidedByBaseline}
-	case before == Pass:
+	case before == Pass, before == Inapplicable: // the baseline has the answers of such a check
 		return c.Expectation
 	case !failed(before):
 		return Standing{Status: Expected, Excuse: ExcuseNoResultInBaseline, Reason: noResultInBaseline}

@@ -38,7 +38,7 @@ func (r *Run) exit() int {
 		return ExitStale
 	case slices.ContainsFunc(r.Checks, inconclusive):
 		return ExitInconclusive
-	case r.Summary.Ran() == 0:
+	case r.Summary.Ran() == 0 && !r.hasOnlyKeptAnswers():
 		return ExitUsage
 	}
 	return ExitExpected

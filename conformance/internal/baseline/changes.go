@@ -110,7 +110,7 @@ func (f *File) between(old, now Attempt) (all []Change) {
 		return []Change{blocked(old, now)}
 	}
 
-	before, after := old.answers(), now.answers()
+	before, after := f.answersOf(old), f.answersOf(now)
 	for i := range min(len(before), len(after)) {
 		// Another effect would only follow from another outcome.
 		hidesReads := i == 0 && (before[0].Outcome == compare.Accepted) != (after[0].Outcome == compare.Accepted)
@@ -147,8 +147,7 @@ func (f *File) betweenAnswers(old, now Answer) (all []Change) {
 		return nil
 	}
 
-	// Without a fixed order, a page has any of the entries.
-	onlyCounts := old.IsPage && f.isUnordered(old, "")
+	onlyCounts := f.isArbitraryPart(old)
 	oldFacts, oldOrders := old.facts(onlyCounts)
 	facts, orders := now.facts(onlyCounts)
 

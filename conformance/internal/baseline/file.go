@@ -40,7 +40,7 @@ type File struct {
 	Line      string            `json:"line"`
 	Start     time.Time         `json:"start"`
 	Selection reports.Selection `json:"selection"`
-	// Verdicts are by check. They lack the checks that have not run or did not apply.
+	// Verdicts are by check. They lack the checks that have not run or did not apply, apart from checks that have only kept answers.
 	Verdicts map[string]reports.Verdict `json:"verdicts"`
 	// Symptoms are by failed check. Files of release 0.6.0 lack them.
 	Symptoms map[string][]reports.Symptom `json:"symptoms,omitempty"`

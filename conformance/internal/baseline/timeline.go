@@ -42,6 +42,11 @@ func (f *File) Extend(t *Timeline, read Span) {
 // End returns the last answer of a timeline, which must have a span.
 func (t Timeline) End() Attempt { return Attempt{Answer: t.Spans[len(t.Spans)-1].Answer} }
 
+// Reaches reports whether a timeline has an answer at an age or later.
+func (t Timeline) Reaches(age time.Duration) bool {
+	return len(t.Spans) > 0 && t.Spans[len(t.Spans)-1].Until >= age
+}
+
 // EndsAlike reports whether a timeline ends as the baseline does, or one of them ends with an earlier answer of the other.
 func (f *File) EndsAlike(old Case, now Timeline) bool {
 	if len(now.Spans) == 0 {

@@ -62,8 +62,8 @@ func usualValue(values []string) string {
 // entry, the body with another status, and the effect of another outcome.
 func (f *File) newFacts(changes []Change, attempt Attempt) map[location]string {
 	all := map[location]string{}
-	for i, answer := range attempt.answers() {
-		facts, orders := answer.facts(answer.IsPage && f.isUnordered(answer, ""))
+	for i, answer := range f.answersOf(attempt) {
+		facts, orders := answer.facts(f.isArbitraryPart(answer))
 		addContent := func(prefix string) {
 			for path, value := range facts {
 				if strings.HasPrefix(path, prefix) && f.isFixed(answer, path, value) {

@@ -76,6 +76,9 @@ type attempt struct {
 	// sent has the requests so far, and request is the index of the one that the case is about.
 	sent    []description.Request
 	request int
+	// senders has the caller of each request of a sequence, and waits the long waits after it, by the index in sent.
+	senders map[int]string
+	waits   map[int]time.Duration
 	// isSlow is true if the server has taken so long that a difference proves nothing.
 	isSlow bool
 	// hasServerError is true if any request has got a status of 500 or above.

@@ -77,6 +77,8 @@ type testCase struct {
 	ownCheck string
 	// setup describes the settings and the first data of that server. A baseline with another setup has other answers.
 	setup string
+	// setupScript has what the case needs of that setup, as lines of a shell script.
+	setupScript []string
 	// isSequence is true for a case of sendSequence.
 	isSequence bool
 	entries    baseline.Entries

@@ -85,11 +85,16 @@ func (col *collector) differences(c *testCase, earlier []reports.Difference) (al
 		// The reads of the effect can have been sent several times. The last of them have given the answers.
 		reads := last.commands[len(last.commands)-len(last.whole.Reads):]
 		d.Requests = []string{last.commands[last.request]}
-		if change.Answer > 0 {
+		switch {
+		case c.isSequence: // the steps before the changed answer can be writes
+			d.Requests = append(d.Requests, reads[:change.Answer]...)
+		case c.readsAllPages:
+			d.Requests = append(d.Requests, reads...)
+		case change.Answer > 0:
 			d.Requests = append(d.Requests, reads[change.Answer-1])
 		}
 		if !slices.ContainsFunc(earlier, func(other reports.Difference) bool { return hasCause(other) && haveSameErrors(d, other) }) {
-			d.Setup = last.commands[:last.request]
+			d.Setup = slices.Concat(c.setupScript, last.commands[:last.request])
 			d.HasSetup = true
 		}
 		all = append(all, d)

@@ -207,7 +207,7 @@ func (e evaluation) decide(h engine.History) {
 	case e.planned+compared.Compared == 0 && e.isOfCallers && e.hasRecording:
 		h.Decide(reports.Inapplicable, "setting", "the server does not check logins for this API")
 	case e.planned+compared.Compared == 0:
-		h.Decide(reports.Inapplicable, "no-answers", keptForBaseline)
+		h.Decide(reports.Inapplicable, reports.AnswersKept, keptForBaseline)
 	case e.warning != nil:
 		h.Decide(reports.Pass, mayBeIntended, fmt.Sprintf("%s: %s (%s)", e.warning.headline(), e.warning.difference.proof, count))
 	case e.repeated > 0:

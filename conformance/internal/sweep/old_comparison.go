@@ -8,6 +8,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
+// longestSilence is how long before the end of its stage the last answer to a watched read may be.
+const longestSilence = 2 * longestStall
+
 // oldGroup has the copies of an item. They age side by side, and are the attempts at its cases. A case is one read in one stage.
 type oldGroup struct {
 	item *oldItem
@@ -61,7 +64,8 @@ func (g oldGroup) compareStage(file *baseline.File, stage int, result *reports.B
 		for n, c := range g.copies {
 			timeline := c.stages[stage].timelines[i]
 			changes := file.ChangesOverTime(old, timeline)
-			isAlike = isAlike || (len(changes) == 0 && file.EndsAlike(old, timeline))
+			lacksEnd := read.isWatched() && !timeline.Reaches(g.item.Stages[stage].Lasts-longestSilence)
+			isAlike = isAlike || (len(changes) == 0 && !lacksEnd && file.EndsAlike(old, timeline))
 			if c.stages[stage].doubt == "" {
 				byCopy[n] = append(byCopy[n], c.differences(id, stage, read, changes)...)
 			}
@@ -105,14 +109,10 @@ func withCommonCause(byCopy [][]reports.Difference) (common []reports.Difference
 	return common
 }
 
-// differences returns a difference for each cause of the changes of a case.
+// differences returns a difference for each cause and value of the changes of a case. So an accepted value hides no later value.
 func (c *oldCopy) differences(id string, stage int, read oldRead, changes []baseline.TimedChange) (all []reports.Difference) {
 	for _, timed := range changes {
 		change := timed.Change
-		if slices.ContainsFunc(all, func(d reports.Difference) bool { return d.Cause == change.Cause }) {
-			continue
-		}
-
 		var alike []baseline.Change
 		for _, other := range changes {
 			if other.Change.Cause == change.Cause && other.Age == timed.Age {
@@ -125,6 +125,10 @@ func (c *oldCopy) differences(id string, stage int, read oldRead, changes []base
 		d.Case = id
 		d.Kind = kindOverTime(change)
 		d.Value = c.attempt.Baseline.Value(alike, []baseline.Attempt{{Answer: change.After}})
+		if slices.ContainsFunc(all, func(other reports.Difference) bool { return other.Cause == d.Cause && other.Value == d.Value }) {
+			continue
+		}
+
 		if c.item.Stages[stage].Lasts > 0 {
 			d.Detail += fmt.Sprintf(" after %.0f s", timed.Age.Seconds())
 		}

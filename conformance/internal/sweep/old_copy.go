@@ -90,6 +90,21 @@ func (c *oldCopy) create(ctx context.Context) {
 	c.perform(ctx, c.item.Before, c.twinsOn(alikeSide))
 }
 
+// createWithRetries begins again with new names after a failed set-up. The database of a server that has just started can stall.
+func (c *oldCopy) createWithRetries(ctx context.Context) {
+	const retries = 3
+	c.create(ctx)
+
+	for i := 0; i < retries && c.doubt != "" && ctx.Err() == nil; i++ {
+		c.countRequests()
+		c.clients.close()
+		poll.Sleep(ctx, roundTime)
+
+		*c = *c.attempt.newOldCopy(ctx, c.item, c.rec)
+		c.create(ctx)
+	}
+}
+
 // perform takes each step for each twin. The item comes last, so that the variables have what its steps yield.
 func (c *oldCopy) perform(ctx context.Context, steps []string, twins []twin) {
 	for _, text := range steps {

@@ -11,6 +11,7 @@ import (
 	"github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -28,6 +29,9 @@ const (
 	// oldRequests is mostRequests for these scenarios, whose heartbeats must not wait for long.
 	oldRequests = 5
 )
+
+// answersNotKept is the reason code of a check whose answers the next baseline lacks.
+const answersNotKept = "answers-not-kept"
 
 // agedEvent is a copy of an item in the log. The event has the name of the check.
 type agedEvent struct {
@@ -99,14 +103,29 @@ func (r *run) recordAging(ctx context.Context, rec *engine.Recorder) {
 	groups := r.oldGroups(ctx, rec, OldDataScenario, "")
 	defer r.closeGroups(groups)
 
-	// Connections need the longest time, and no data. The other items begin together, when the server has done most of its work.
-	connections := slices.DeleteFunc(slices.Clone(groups), func(g oldGroup) bool { return !g.item.isConnection() })
-	data := slices.DeleteFunc(slices.Clone(groups), func(g oldGroup) bool { return g.item.isConnection() })
+	var connections, configs, data []oldGroup
+	for _, g := range groups {
+		switch {
+		case g.item.isConnection():
+			connections = append(connections, g)
+		case g.item.Area == description.ConfigArea:
+			configs = append(configs, g)
+		default:
+			data = append(data, g)
+		}
+	}
 
-	var pinging sync.WaitGroup
-	pinging.Go(func() { forEachCopy(ctx, connections, func(c *oldCopy) { c.age(ctx, nil) }) })
+	// Connections need the longest time, and no data.
+	var beside sync.WaitGroup
+	beside.Go(func() { forEachCopy(ctx, connections, func(c *oldCopy) { c.age(ctx, nil) }) })
 
+	// The items of an area begin together, when the server has done most of its work. No cleaner limits the set-up of configurations.
 	r.awaitStorage(ctx)
+	beside.Go(func() {
+		forEachCopy(ctx, configs, func(c *oldCopy) { c.createWithRetries(ctx) })
+		forEachCopy(ctx, configs, func(c *oldCopy) { c.age(ctx, nil) })
+	})
+
 	began := time.Now()
 	forEachCopy(ctx, data, func(c *oldCopy) { c.create(ctx) })
 	forEachCopy(ctx, data, func(c *oldCopy) {
@@ -114,7 +133,7 @@ func (r *run) recordAging(ctx context.Context, rec *engine.Recorder) {
 		c.age(ctx, nil)
 	})
 
-	pinging.Wait()
+	beside.Wait()
 	r.recordGroups(ctx, groups, rec)
 }
 
@@ -207,12 +226,14 @@ func (item *oldItem) verify(_ gomega.Gomega, h engine.History) {
 
 	switch {
 	case compared.Undecided > 0:
-		reason := cmp.Or(doubt, "not for long enough, or not in both attempts")
-		h.Decide(reports.Inconclusive, "undecided", fmt.Sprintf("%d cases differ from the baseline, but %s", compared.Undecided, reason))
+		reason := cmp.Or(doubt, "the answers differ only briefly or in one attempt, or are missing")
+		h.Decide(reports.Inconclusive, "undecided", fmt.Sprintf("%d cases are undecided, because %s", compared.Undecided, reason))
+	case compared.Compared > 0 && doubt != "":
+		h.Decide(reports.Pass, answersNotKept, fmt.Sprintf("%d cases, but %s", compared.Compared, doubt))
 	case compared.Compared > 0:
 		h.Decide(reports.Pass, "", fmt.Sprintf("%d cases", compared.Compared))
 	case doubt != "":
-		h.Decide(reports.Inapplicable, "no-answers", "not all answers of this run can be a baseline: "+doubt)
+		h.Decide(reports.Inapplicable, answersNotKept, "not all answers of this run can be a baseline: "+doubt)
 	}
-	h.Decide(reports.Inapplicable, "no-answers", keptForBaseline)
+	h.Decide(reports.Inapplicable, reports.AnswersKept, keptForBaseline)
 }

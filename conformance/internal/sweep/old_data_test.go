@@ -1,6 +1,8 @@
 package sweep
 
 import (
+	"fmt"
+	"io"
 	"maps"
 	"math/rand/v2"
 	"slices"
@@ -25,6 +27,8 @@ type agingServer struct {
 	line, mutant string
 	// uptime is its age at the start of the scenario, and latency the longest time of a request.
 	uptime, latency time.Duration
+	// change may replace an answer, at a time since the start of the test.
+	change func(route string, age time.Duration, answer *response)
 }
 
 func (server agingServer) run(t *testing.T, check string, old *baseline.File) (_ *baseline.File, result reports.BaselineComparison) {
@@ -33,14 +37,21 @@ func (server agingServer) run(t *testing.T, check string, old *baseline.File) (_
 	s.Answers = baseline.New()
 	s.Baseline = old
 	s.planned = map[string]bool{check: true}
+
+	var began time.Time
 	s.intercept = func(next transport) transport {
 		return func(r description.Request) response {
 			time.Sleep(rand.N(server.latency + 1))
-			return next(r)
+			answer := next(r)
+			if server.change != nil {
+				server.change(r.Route.Name, time.Since(began), &answer)
+			}
+			return answer
 		}
 	}
 
 	synctest.Test(t, func(t *testing.T) {
+		began = time.Now()
 		source := must(embedded.StartInMemory(embedded.Options{Line: server.line, Mutant: server.mutant}))
 		defer source.Close()
 
@@ -122,4 +133,42 @@ func TestOldDataOnAnOverloadedServerProvesNothing(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(result.Differences).To(BeEmpty())
 	g.Expect(kept.Cases).To(BeEmpty())
+}
+
+func TestALateChangeOfOldDataIsNotHidden(t *testing.T) {
+	const check, late = "naming.sweep.old-data.disabled-instance", 2 * time.Minute
+	g := NewWithT(t)
+	server := agingServer{line: "2.5"}
+	old, _ := server.run(t, check, nil)
+
+	server.change = func(route string, age time.Duration, answer *response) {
+		if route == "get-service" && age > late {
+			*answer = failed(io.EOF)
+		}
+	}
+	_, result := server.run(t, check, old)
+	g.Expect(result.Undecided).To(Equal(1), "a read without answers")
+
+	server.change = func(_ string, age time.Duration, answer *response) {
+		answer.Body = strings.Replace(answer.Body, `"protectThreshold":0`, fmt.Sprint(`"protectThreshold":`, int(1+age/late)), 1)
+	}
+	_, result = server.run(t, check, old)
+	g.Expect(result.Differences).To(ContainElements(
+		HaveField("Value", HavePrefix("protectThreshold is 1")), HaveField("Value", HavePrefix("protectThreshold is 2"))))
+}
+
+func TestOldConfigurationsOutlastAStalledSetup(t *testing.T) {
+	stall := func(route string, age time.Duration, answer *response) {
+		if route == "publish" && age < 10*time.Second {
+			*answer = failed(io.EOF)
+		}
+	}
+
+	kept, _ := agingServer{line: "2.5", change: stall}.run(t, "config.sweep.old-data.abandoned-listener", nil)
+	NewWithT(t).Expect(kept.Cases).NotTo(BeEmpty())
+}
+
+func TestARunWarnsAboutItsIncompleteBaseline(t *testing.T) {
+	run := &reports.Run{Line: "2.5", Checks: []reports.CheckResult{{ID: "a", Area: Area, Code: answersNotKept, Reason: "late"}}}
+	NewWithT(t).Expect(Statements(run)).To(ContainElement(HaveField("Details", ConsistOf("a: late"))))
 }

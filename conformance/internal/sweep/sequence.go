@@ -3,6 +3,7 @@ package sweep
 import (
 	"context"
 	"maps"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
@@ -11,11 +12,16 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
+// loggedIn is the caller with the token of the last login of a sequence.
+const loggedIn = "user"
+
 // sendSequence sends each step of a case once, in a namespace of its own. The steps after the request of the case may write too.
 func (a *attempt) sendSequence(ctx context.Context, c *testCase) {
 	a.variables["space"] = a.variables["id"]
 	maps.Copy(a.variables, c.subject)
 	a.tokens = map[string]wire.Credentials{"": a.credentials, "forger": client.Token("forged")}
+	a.senders = map[int]string{}
+	a.waits = map[int]time.Duration{}
 
 	for _, s := range c.given {
 		if s.route == nil {
@@ -46,6 +52,7 @@ func (a *attempt) sendSequence(ctx context.Context, c *testCase) {
 func (a *attempt) waitInSequence(ctx context.Context, kind string) {
 	if kind == reload {
 		poll.Sleep(ctx, reloadTime)
+		a.waits[len(a.sent)-1] += reloadTime
 	}
 
 	areVisible := a.awaitEarlierWrites(ctx)
@@ -65,11 +72,12 @@ func (a *attempt) answerTo(ctx context.Context, c *testCase, s step) baseline.An
 func (a *attempt) sendAsCaller(ctx context.Context, s step) response {
 	name := s.with["caller"]
 	a.credentials = a.tokens[name]
+	a.senders[len(a.sent)] = name
 	s.with = description.Variables{"connection": name}.And(s.with)
 
 	answer := a.send(ctx, s.route, s.with)
 	if s.route.Name == "login" {
-		a.tokens["user"] = client.Token(answer.Grant().AccessToken)
+		a.tokens[loggedIn] = client.Token(answer.Grant().AccessToken)
 	}
 	return answer
 }

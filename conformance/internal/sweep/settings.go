@@ -70,14 +70,19 @@ func (r *run) recordSettings(ctx context.Context, server *furtherServer, rec *en
 
 	spec := server.spec()
 	setup := fmt.Sprint(spec.Properties, spec.Files, writes)
+	script := settingsInScript(spec)
 	all := slices.Concat(onNewServer, withData, cases)
 	for _, c := range all {
 		c.setup = setup
+		c.setupScript = script
 	}
 
 	col.sendAll(ctx, onNewServer)
-	refusal := r.writeFirst(ctx, r.parse(writes))
+	commands, refusal := r.writeFirst(ctx, r.parse(writes))
 	rec.Fact(firstWritesEvent, refusal)
+	for _, c := range withData {
+		c.setupScript = slices.Concat(script, commands)
+	}
 
 	if refusal == "" {
 		col.sendAll(ctx, withData)
@@ -110,8 +115,9 @@ func (r *run) sendable(cases []*testCase) []*testCase {
 	return slices.Concat(beside, alone)
 }
 
-// writeFirst sends each step until the server accepts it, and leaves the data there. It returns the refusal at which it has given up, or "".
-func (r *run) writeFirst(ctx context.Context, steps []step) (refusal string) {
+// writeFirst sends each step until the server accepts it, and leaves the data there. It returns the steps as a script, or the
+// refusal at which it has given up.
+func (r *run) writeFirst(ctx context.Context, steps []step) (commands []string, refusal string) {
 	a := r.newAttempt(false)
 	maps.Copy(a.variables, fixedNames)
 
@@ -128,12 +134,15 @@ func (r *run) writeFirst(ctx context.Context, steps []step) (refusal string) {
 			return isWritten
 		})
 		if !isWritten {
-			return fmt.Sprintf("%s is %s: %.200s", s.route, outcomeOf(s.route, answer.Answer), a.printable(answer.Body))
+			return nil, fmt.Sprintf("%s is %s: %.200s", s.route, outcomeOf(s.route, answer.Answer), a.printable(answer.Body))
 		}
+
+		line, _ := a.scriptLine(a.sent[len(a.sent)-1])
+		commands = append(commands, line+"; sleep 1")
 	}
 
 	poll.Sleep(ctx, lateEffect) // the marker of visibility would be an entry of the lists
-	return ""
+	return commands, ""
 }
 
 func (s *Sweep) settingChecks() (all []engine.Check) {

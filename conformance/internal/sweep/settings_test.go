@@ -149,3 +149,19 @@ func TestASecondDefaultNamespaceIsAChange(t *testing.T) {
 	_, differences := keep(t, old, listing(`{"namespace":"public"},`), check)
 	NewWithT(t).Expect(differences).To(ConsistOf(HaveField("Detail", ContainSubstring("data[public]"))))
 }
+
+func TestScriptOfASequenceHasItsSettingsCallersAndSteps(t *testing.T) {
+	check := settingCheck("no-account-cache")
+	old, _ := keepFurther(t, "2.5", check, nil, unchanged)
+	_, found := keepFurther(t, "2.5", check, old, func(route, body string) string {
+		if route == "delete-permission.v1" {
+			return `{"code":200,"more":1}`
+		}
+		return body
+	})
+
+	asUser := HavePrefix("(TOKEN=$user; curl ")
+	NewWithT(t).Expect(found.Differences).To(ContainElement(And(
+		HaveField("Setup", ContainElements("#   nacos.core.auth.caching.enabled=false", HavePrefix("user=$(TOKEN=; curl "))),
+		HaveField("Requests", HaveExactElements(HavePrefix("curl "), asUser, asUser, ContainSubstring("DELETE"))))))
+}

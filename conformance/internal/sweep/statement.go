@@ -22,7 +22,7 @@ func Statements(run *reports.Run) []reports.Statement {
 	if len(results) == 0 {
 		return nil
 	}
-	return slices.Concat(warnings(run), repetitionNote(run), []reports.Statement{untestedRoutes(run.Line, results)})
+	return slices.Concat(warnings(run), incompleteBaseline(run), repetitionNote(run), []reports.Statement{untestedRoutes(run.Line, results)})
 }
 
 // reasonsWith returns the reasons of the checks with a reason code.
@@ -45,6 +45,18 @@ func warnings(run *reports.Run) []reports.Statement {
 		Topic: "sweep-warnings", Kind: reports.StatementWarning, Details: details,
 		Text: fmt.Sprintf("nacos-tck has no recorded answers of this very build. %d checks have a difference that may be intended, and "+
 			"does not change the exit code; --baseline compares with the build before it.", len(details)),
+	}}
+}
+
+func incompleteBaseline(run *reports.Run) []reports.Statement {
+	details := reasonsWith(run, answersNotKept, func(c reports.CheckResult) string { return c.ID + ": " })
+	if len(details) == 0 || (run.Baseline != nil && run.Exit != reports.ExitExpected) { // such a run will not become a baseline
+		return nil
+	}
+
+	return []reports.Statement{{
+		Topic: "incomplete-baseline", Kind: reports.StatementWarning, Details: details,
+		Text: "As a baseline, this run lacks answers of some checks. To compare those later, repeat the run on a machine with less load.",
 	}}
 }
 
