@@ -90,13 +90,19 @@ func (d Difference) impact() impact {
 	return otherChange
 }
 
-const authArea = "auth"
+const (
+	authArea = "auth"
+	// forbiddenEffect is the requirement whose checks fail with a read, although a permission is their subject.
+	forbiddenEffect = "auth.refused-without-effect"
+)
 
 // impact returns how bad the unexpected result of a check is.
 func (c CheckResult) impact() impact {
 	switch {
 	case !failed(c.Verdict):
 		return noVerdict
+	case c.showsForbiddenEffect():
+		return accessAllowed
 	case c.Deviation == nil:
 		return otherChange
 	}
@@ -112,6 +118,17 @@ func (c CheckResult) impact() impact {
 		}
 	}
 	return otherChange
+}
+
+func (c CheckResult) showsForbiddenEffect() bool {
+	return c.Requirement == forbiddenEffect && c.Verdict == Fail
+}
+
+// isEffectOf reports whether the check has found the effect of a write that the server now allows, over the same transport.
+func (c CheckResult) isEffectOf(d Difference) bool {
+	a := d.answer()
+	isOverGRPC := a.After.Status == 0
+	return c.showsForbiddenEffect() && d.impact() == accessAllowed && a.IsWrite && isOverGRPC == strings.HasSuffix(c.ID, "grpc")
 }
 
 // changes returns the one list that all reports of a run with a baseline show. It depends only on the results of the checks.
@@ -217,7 +234,7 @@ func (c CheckResult) failsBecauseOf() func(entry) bool {
 
 	return func(e entry) bool {
 		return e.Fails() && failed(c.Verdict) && slices.ContainsFunc(e.Differences, func(d checkDifference) bool {
-			return slices.ContainsFunc(exchanges, func(x exchange) bool { return c.hasMet(d.Difference, x) })
+			return c.isEffectOf(d.Difference) || slices.ContainsFunc(exchanges, func(x exchange) bool { return c.hasMet(d.Difference, x) })
 		})
 	}
 }
@@ -232,7 +249,7 @@ func (c CheckResult) hasMet(d Difference, x exchange) bool {
 	isDirect := !d.IsEffect && (a.IsOrdinary || a.IsOfCaller)
 	switch {
 	case a.isAboutData() && a.Part == PartProperty && !a.isOfWholeBody():
-		return isDirect && mentions(c.Reason, a.Property)
+		return (isDirect || a.AgedItem != "") && mentions(c.Reason, a.Property)
 	case a.isAboutData():
 		return isDirect
 	case a.After.Class == AnswerSuccess && a.IsOfCaller: // the evidence must be the request that should have been forbidden, and no set-up

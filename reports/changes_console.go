@@ -76,7 +76,7 @@ func (c *console) harmless(entries []entry) {
 
 // entry prints the title, an example for the first entries, and how to repeat the entry.
 func (c *console) entry(e entry) {
-	const margin, leastProof = "    ", 60
+	const margin, leastProof, mostExamples = "    ", 60, 18
 	c.line("%2d  %s: %s", e.Number, strings.ToUpper(e.Word), e.Title)
 	if c.Verbose {
 		c.explainEntry(e)
@@ -86,7 +86,7 @@ func (c *console) entry(e entry) {
 		return
 	}
 
-	if e.Number <= mostProblems {
+	if e.Number <= mostExamples {
 		start := margin
 		if len(e.Differences) > 0 {
 			start += plaintext.Cut(e.Case(), width-leastProof) + ": "

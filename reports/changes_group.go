@@ -42,7 +42,7 @@ func groupDifferences(checks []CheckResult) (entries []entry) {
 		}
 	}
 
-	for _, all := range narrow.merged(narrow.byAccess).merged(byAgedItem).merged(byValuesOfCases).merged(byInputs).members {
+	for _, all := range narrow.merged(narrow.byAccess).merged(narrow.byAgedItem).merged(byValuesOfCases).merged(byInputs).members {
 		slices.SortStableFunc(all, bestExampleFirst)
 		entries = append(entries, entry{Title: titleOf(all), Word: all[0].word(), impact: all[0].impact(), Differences: all})
 	}
@@ -140,20 +140,29 @@ func (g *groups) byAccess(t trait, _ []checkDifference) trait {
 	return t
 }
 
-// byAgedItem joins what the reads of an item show, if fresh data does not show it.
-func byAgedItem(t trait, all []checkDifference) trait {
-	if item := agedItemOf(all); item != "" {
-		return trait{agedItem: item}
+// byAgedItem joins what the reads of an item show, if fresh data does not show it. A change of several items goes to the item with the
+// most changes.
+func (g *groups) byAgedItem(t trait, all []checkDifference) trait {
+	if showsInFreshData(all) {
+		return t
+	}
+
+	own := agedItemsOf(all)
+	aged := slices.DeleteFunc(slices.Clone(g.members), showsInFreshData)
+	for _, item := range agedItemsOf(slices.Concat(aged...)) {
+		if slices.Contains(own, item) {
+			return trait{agedItem: item}
+		}
 	}
 	return t
 }
 
-// agedItemOf returns the item that most differences are about, and "" if any difference is about fresh data.
-func agedItemOf(all []checkDifference) string {
-	if slices.ContainsFunc(all, func(d checkDifference) bool { return d.answer().AgedItem == "" }) {
-		return ""
-	}
-	return valuesOf(all, func(d checkDifference) string { return d.Answer.AgedItem })[0]
+func showsInFreshData(all []checkDifference) bool {
+	return slices.ContainsFunc(all, func(d checkDifference) bool { return d.answer().AgedItem == "" })
+}
+
+func agedItemsOf(all []checkDifference) []string {
+	return valuesOf(all, func(d checkDifference) string { return d.answer().AgedItem })
 }
 
 // byValuesOfCases joins the properties that have other values in exactly the same cases.
@@ -191,6 +200,7 @@ func bestExampleFirst(a, b checkDifference) int {
 	return cmp.Or(
 		falseFirst(a.follows, b.follows),
 		cmp.Compare(a.impact(), b.impact()),
+		falseFirst(x.AgedItem != "", y.AgedItem != ""),
 		falseFirst(!a.HasSetup, !b.HasSetup),
 		falseFirst(a.IsEffect, b.IsEffect),
 		falseFirst(a.needsGRPC(), b.needsGRPC()),

@@ -209,3 +209,26 @@ func TestSummaryHasNoMisleadingCommands(t *testing.T) {
 	g.Expect(gateMarkdown(Assemble(gateLog(long)))).NotTo(Or(ContainSubstring("curl '"), ContainSubstring("also accepts")))
 	g.Expect(gateMarkdown(Assemble(gateLog(long, lostProperty("weight"))))).To(ContainSubstring("also accepts cases of other changes (2)"))
 }
+
+func TestChangesOfSeveralAgedItemsAreOneEntry(t *testing.T) {
+	var all []Difference
+	for _, row := range [][2]string{{"a", "type"}, {"b", "type"}, {"b", "metadata"}, {"c", "weight"}} {
+		d := lostProperty(row[1])
+		d.Answer.AgedItem = row[0]
+		all = append(all, d)
+	}
+	NewWithT(t).Expect(Assemble(gateLog(all...)).Findings).To(HaveLen(2))
+}
+
+func TestTheEffectOfAForbiddenWriteIsAboutAccess(t *testing.T) {
+	open := newStatus("publish", errorSide(403, AnswerForbidden, ""), success)
+	open.Answer.IsWrite = true
+	log := gateLog(open, lostProperty("port"))
+	for i, id := range []string{"v1", "grpc"} {
+		addFailure(log, id, exchange{})
+		log.Plan.Checks[i+1].Requirement = forbiddenEffect
+	}
+
+	NewWithT(t).Expect(Assemble(log).Findings[:2]).To(HaveExactElements(
+		HaveField("Checks", ConsistOf("cases", "v1")), HaveField("Checks", ConsistOf("grpc"))))
+}

@@ -42,7 +42,7 @@ func titleOf(all []checkDifference) string {
 	switch {
 	case first.Answer == nil || a.IsBlocked:
 		return first.Cause
-	case agedItemOf(all) != "":
+	case !showsInFreshData(all):
 		return fmt.Sprintf("Over time (%s): %s", a.AgedItem, first.Cause)
 	case first.impact() == accessAllowed:
 		return "The server no longer forbids " + operations

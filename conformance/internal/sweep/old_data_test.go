@@ -172,3 +172,9 @@ func TestARunWarnsAboutItsIncompleteBaseline(t *testing.T) {
 	run := &reports.Run{Line: "2.5", Checks: []reports.CheckResult{{ID: "a", Area: Area, Code: answersNotKept, Reason: "late"}}}
 	NewWithT(t).Expect(Statements(run)).To(ContainElement(HaveField("Details", ConsistOf("a: late"))))
 }
+
+func TestARecordedRunKeepsItsChecksOfOldData(t *testing.T) {
+	planned := reports.PlannedCheck{Applies: true, Reads: []string{OldDataScenario}}
+	log := &reports.Log{Header: reports.Header{Line: "2.5"}, Plan: reports.Plan{Checks: []reports.PlannedCheck{planned}}}
+	NewWithT(t).Expect(New(OptionsOf(log)).oldDataChecks()).To(HaveEach(HaveField("Rule.Applies", true)))
+}

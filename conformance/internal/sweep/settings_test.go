@@ -151,17 +151,20 @@ func TestASecondDefaultNamespaceIsAChange(t *testing.T) {
 }
 
 func TestScriptOfASequenceHasItsSettingsCallersAndSteps(t *testing.T) {
-	check := settingCheck("no-account-cache")
-	old, _ := keepFurther(t, "2.5", check, nil, unchanged)
-	_, found := keepFurther(t, "2.5", check, old, func(route, body string) string {
-		if route == "delete-permission.v1" {
-			return `{"code":200,"more":1}`
-		}
-		return body
-	})
+	differences := func(setting, changed string) []reports.Difference {
+		old, _ := keepFurther(t, "2.5", settingCheck(setting), nil, unchanged)
+		_, found := keepFurther(t, "2.5", settingCheck(setting), old, func(route, body string) string {
+			if strings.HasPrefix(route, changed) {
+				return strings.Replace(body, "{", `{"more":1,`, 1)
+			}
+			return body
+		})
+		return found.Differences
+	}
 
-	asUser := HavePrefix("(TOKEN=$user; curl ")
-	NewWithT(t).Expect(found.Differences).To(ContainElement(And(
-		HaveField("Setup", ContainElements("#   nacos.core.auth.caching.enabled=false", HavePrefix("user=$(TOKEN=; curl "))),
-		HaveField("Requests", HaveExactElements(HavePrefix("curl "), asUser, asUser, ContainSubstring("DELETE"))))))
+	g := NewWithT(t)
+	g.Expect(differences("token-cache", "get-config.v2")).To(ContainElement(And(
+		HaveField("Setup", ContainElement("#   nacos.core.auth.plugin.nacos.token.cache.enable=true")),
+		HaveField("Requests", ConsistOf(HavePrefix("(TOKEN=forged; curl "))))))
+	g.Expect(differences("gray-releases", "delete-beta.")).To(ContainElement(HaveField("Requests", HaveLen(3))))
 }

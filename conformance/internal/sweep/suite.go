@@ -348,8 +348,12 @@ func (r *run) lacksAdministrator(ctx context.Context) bool {
 
 // OptionsOf returns the options for the checks of a recorded run. They exclude nothing.
 func OptionsOf(log *reports.Log) Options {
+	hasOldData := slices.ContainsFunc(log.Plan.Checks, func(c reports.PlannedCheck) bool {
+		return c.Applies && slices.Contains(c.Reads, OldDataScenario)
+	})
+
 	return Options{
-		Subject: Subject{Release: log.Header.Line}, HasLogin: hadLogin(log.Plan),
+		Subject: Subject{Release: log.Header.Line}, HasLogin: hadLogin(log.Plan), IsStarted: hasOldData,
 		HasConsole: true, HasLog: true, MayLeaveData: true, Answers: baseline.New(),
 	}
 }
