@@ -72,8 +72,13 @@ func (e environment) warmUp(ctx context.Context, target *fixtures.Target) warmth
 	quick.Undo = nil // so that no round waits for its clean-up; the instances are ephemeral
 	times := answerTimes(ctx, &quick, use, 1)
 	w := warmth{steady: slowest(times.all()) <= promptAnswer}
-	for steadyRounds := 0; !w.steady && ctx.Err() == nil; {
+
+	var lastRound time.Duration
+	for steadyRounds := 0; !w.steady && ctx.Err() == nil && hasTimeForRound(time.Since(start), lastRound); {
+		began := time.Now()
 		times = answerTimes(ctx, &quick, use, warmSessions)
+		lastRound = time.Since(began)
+
 		if !times.steady() {
 			steadyRounds = 0
 			continue
@@ -85,6 +90,12 @@ func (e environment) warmUp(ctx context.Context, target *fixtures.Target) warmth
 	w.lasted = time.Since(start)
 	w.requests = len(times)
 	return w
+}
+
+// hasTimeForRound reports whether a further round can end within the warm-up, even at half the pace. A round that is cut off leaves
+// its instances, and their service cannot be deleted until they expire.
+func hasTimeForRound(elapsed, lastRound time.Duration) bool {
+	return elapsed+2*lastRound < longestWarmUp
 }
 
 // loadClasses sends each kind of request once. That is the warm-up of a further server: a whole one would take the CPU time of the

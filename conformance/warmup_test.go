@@ -33,3 +33,12 @@ func TestSentenceAboutTheWarmUp(t *testing.T) {
 		}
 	}
 }
+
+func TestAWarmUpBeginsNoRoundThatWouldBeCutOff(t *testing.T) {
+	const round = 4 * time.Second
+	for elapsed, want := range map[time.Duration]bool{round: true, 21 * time.Second: true, 23 * time.Second: false} {
+		if got := hasTimeForRound(elapsed, round); got != want {
+			t.Errorf("after %s: expected %t, found %t", elapsed, want, got)
+		}
+	}
+}
