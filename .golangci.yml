@@ -1,6 +1,6 @@
 version: "2"
 run:
-  build-tags: [docker, realservers, screenshots]
+  build-tags: [browser, docker, realservers, screenshots]
 linters:
   default: standard
   enable:

@@ -35,18 +35,19 @@ endif
 
 .PHONY: test-all
 test-all: $(BIN)/verify ## Run all tests with all their cases, of which "test" and "check" take samples; do this before a release
-	@verify 'tests=$(GO) $(TEST) -timeout 60m ./...'
+	@verify 'tests=$(GO) $(TEST) -tags browser -timeout 60m ./...'
 
 .PHONY: check
 check: check-tests check-source ## Do both of the following
 
 .PHONY: check-tests
-check-tests: $(BIN)/verify ## Run the race detector and the longest tests; needs a C compiler
+check-tests: $(BIN)/verify ## Run the race detector, the longest tests and those in a browser; needs a C compiler
 	@echo "samples: NACOS_TCK_SAMPLE=$$NACOS_TCK_SAMPLE"
 	@verify \
 		'race detector=$(GO) $(TEST) -short $(PACKAGES) $(PARALLEL) $(RACE) $(ONE_THREAD) $(call except,$(PLAIN))' \
 		'race detector in real time=$(GO) $(TEST) $(RACE) $(REAL_TIME)' \
-		'longest tests=$(GO) $(TEST) -short $(PACKAGES) $(PARALLEL) -run ^$(LONG)$$ $(LONG_PACKAGES)'
+		'longest tests=$(GO) $(TEST) -short $(PACKAGES) $(PARALLEL) -run ^$(LONG)$$ $(LONG_PACKAGES)' \
+		'pages in a browser=$(GO) $(TEST) $(BROWSER)'
 
 .PHONY: check-source
 check-source: $(BIN)/verify $(BIN)/.built ## Run the linters and the tests of the development tools, and check generated files and the Go API

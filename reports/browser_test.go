@@ -1,10 +1,14 @@
+//go:build browser
+
 package reports_test
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -107,7 +111,7 @@ func largeLog() *reports.Log {
 	return log
 }
 
-func TestLargePage(t *testing.T) {
+func TestLargePageInBrowser(t *testing.T) {
 	t.Parallel()
 	log := largeLog()
 	if size := len(rendered(t, "report.html", log)); size > 2<<20 {
@@ -154,5 +158,61 @@ func TestMatrixInBrowser(t *testing.T) {
 	}
 	if evaluate[int](t, ctx, `new Set(`+cells+`.map(cell => getComputedStyle(cell).backgroundColor)).size`) != 2 {
 		t.Error("expected different colours for a failure and a pass")
+	}
+}
+
+func TestOverviewInBrowser(t *testing.T) {
+	t.Parallel()
+	var page strings.Builder
+	if err := reports.WriteHTML(&page, chaosRun(hostile)); err != nil {
+		t.Fatal(err)
+	}
+	ctx := openHTML(t, page.String(), "")
+	const box = `document.querySelector(".lanes %s").getBoundingClientRect()`
+	picture, violation := strings.ReplaceAll(box, "%s", "svg"), strings.ReplaceAll(box, "%s", ".violation")
+	if at := evaluate[int](t, ctx, `Math.round(100 * (`+violation+`.x - `+picture+`.x) / `+picture+`.width)`); at != 50 {
+		t.Errorf("expected the violation in the centre, found it at %d %%", at)
+	}
+	if !evaluate[bool](t, ctx, `document.querySelectorAll("script, img").length === 1 && document.documentElement.scrollWidth <= 400`) {
+		t.Error("expected a page that shows texts as text, and fits a phone")
+	}
+}
+
+// crowdedUpgrade has more items than the top of its page shows. Each text has the length, unless it is shorter in every run.
+func crowdedUpgrade(length int) *reports.Run {
+	text := strings.Repeat("12 of 300 configurations, ", 100)[:length]
+
+	run := upgradeRun(text)
+	run.Upgrade.Shown = ""
+	run.Upgrade.Next = slices.Repeat([]reports.NextStep{{Text: text[:min(length, 130)], Command: text[:min(length, 160)]}}, 5)
+	run.Cleanup = &reports.Cleanup{Damage: []string{text}}
+	for i := range run.Checks {
+		run.Checks[i].Reason = text
+	}
+
+	for _, topic := range append(make([]string, 20), "upgrade-restart", "upgrade-not-compared") {
+		run.Statements = append(run.Statements, reports.Statement{Topic: topic, Kind: reports.StatementWarning, Text: text})
+	}
+	return run
+}
+
+// TestTheTopOfAnUpgradeFitsOneSheetInBrowser has a sheet with the width of A4 and the height of Letter, without margins of 1 cm.
+func TestTheTopOfAnUpgradeFitsOneSheetInBrowser(t *testing.T) {
+	t.Parallel()
+	const width, height = 718, 980
+
+	ctx := openHTML(t, written(t, reports.WriteHTML, upgradeRun("words")), "")
+	if err := chromedp.Do(ctx, chromedp.EmulateViewport(width, height)); err != nil {
+		t.Fatal(err)
+	}
+
+	const measure = `for (const rule of document.styleSheets[0].cssRules) if (rule.conditionText === "print") rule.media.mediaText = "all";
+		document.body.innerHTML = new DOMParser().parseFromString(%s, "text/html").body.innerHTML;
+		Math.ceil(document.querySelector(".cover").getBoundingClientRect().bottom)`
+	for _, length := range []int{60, 75, 90, 105, 120, 2000} {
+		page, _ := json.Marshal(written(t, reports.WriteHTML, crowdedUpgrade(length)))
+		if found := evaluate[int](t, ctx, fmt.Sprintf(measure, page)); found > height {
+			t.Errorf("texts of %d characters: expected at most %d pixels, found %d", length, height, found)
+		}
 	}
 }

@@ -56,20 +56,3 @@ func TestTheTimeLineOfANewFailureComesFirst(t *testing.T) {
 		t.Error("expected the time line of pause before that of kill")
 	}
 }
-
-func TestOverviewInBrowser(t *testing.T) {
-	t.Parallel()
-	var page strings.Builder
-	if err := reports.WriteHTML(&page, chaosRun(hostile)); err != nil {
-		t.Fatal(err)
-	}
-	ctx := openHTML(t, page.String(), "")
-	const box = `document.querySelector(".lanes %s").getBoundingClientRect()`
-	picture, violation := strings.ReplaceAll(box, "%s", "svg"), strings.ReplaceAll(box, "%s", ".violation")
-	if at := evaluate[int](t, ctx, `Math.round(100 * (`+violation+`.x - `+picture+`.x) / `+picture+`.width)`); at != 50 {
-		t.Errorf("expected the violation in the centre, found it at %d %%", at)
-	}
-	if !evaluate[bool](t, ctx, `document.querySelectorAll("script, img").length === 1 && document.documentElement.scrollWidth <= 400`) {
-		t.Error("expected a page that shows texts as text, and fits a phone")
-	}
-}

@@ -1,15 +1,12 @@
 package reports_test
 
 import (
-	"encoding/json"
-	"fmt"
 	"io"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -128,43 +125,4 @@ func TestTextsOfAnUpgradeStayText(t *testing.T) {
 	g.Expect(written(t, reports.WriteHTML, run)).NotTo(MatchRegexp("<script>alert|<img|\x1b"))
 	g.Expect(written(t, reports.WriteMarkdown, run)).NotTo(MatchRegexp("(?m)^[^`\n]*(`[^`\n]*`[^`\n]*)*<script>"))
 	g.Expect(validate(t, written(t, reports.WriteJSON, run))).To(Succeed())
-}
-
-// crowdedUpgrade has more items than the top of its page shows. Each text has the length, unless it is shorter in every run.
-func crowdedUpgrade(length int) *reports.Run {
-	text := strings.Repeat("12 of 300 configurations, ", 100)[:length]
-
-	run := upgradeRun(text)
-	run.Upgrade.Shown = ""
-	run.Upgrade.Next = slices.Repeat([]reports.NextStep{{Text: text[:min(length, 130)], Command: text[:min(length, 160)]}}, 5)
-	run.Cleanup = &reports.Cleanup{Damage: []string{text}}
-	for i := range run.Checks {
-		run.Checks[i].Reason = text
-	}
-
-	for _, topic := range append(make([]string, 20), "upgrade-restart", "upgrade-not-compared") {
-		run.Statements = append(run.Statements, reports.Statement{Topic: topic, Kind: reports.StatementWarning, Text: text})
-	}
-	return run
-}
-
-// TestTheTopOfAnUpgradeFitsOneSheet has a sheet with the width of A4 and the height of Letter, without margins of 1 cm.
-func TestTheTopOfAnUpgradeFitsOneSheet(t *testing.T) {
-	t.Parallel()
-	const width, height = 718, 980
-
-	ctx := openHTML(t, written(t, reports.WriteHTML, upgradeRun("words")), "")
-	if err := chromedp.Do(ctx, chromedp.EmulateViewport(width, height)); err != nil {
-		t.Fatal(err)
-	}
-
-	const measure = `for (const rule of document.styleSheets[0].cssRules) if (rule.conditionText === "print") rule.media.mediaText = "all";
-		document.body.innerHTML = new DOMParser().parseFromString(%s, "text/html").body.innerHTML;
-		Math.ceil(document.querySelector(".cover").getBoundingClientRect().bottom)`
-	for _, length := range []int{60, 75, 90, 105, 120, 2000} {
-		page, _ := json.Marshal(written(t, reports.WriteHTML, crowdedUpgrade(length)))
-		if found := evaluate[int](t, ctx, fmt.Sprintf(measure, page)); found > height {
-			t.Errorf("texts of %d characters: expected at most %d pixels, found %d", length, height, found)
-		}
-	}
 }

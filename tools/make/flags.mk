@@ -34,6 +34,8 @@ marked = $(shell grep -rhoE --include='*_test.go' '^func [A-Za-z0-9_]*|testenv\.
 	awk '/^func/ { name = $$2; next } { print name }' | sort -u | paste -sd '|' -)
 LONG = ($(call marked,Long))
 LONG_PACKAGES = $(sort $(dir $(shell grep -rlwE --include='*_test.go' '^func $(LONG)' .)))
+# The driver of the browser has 60 packages. The build tag keeps them out of "make test" and of the race detector's build.
+BROWSER := -tags browser -run InBrowser$$ ./reports ./refserver
 
 # These run many servers in virtual time: too heavy for the race detector, which sees the same code in other tests, such as REAL_TIME.
 VIRTUAL := ./bench ./chaos ./clients/internal/selftest ./conformance/selftest ./conformance/specs ./conformance/suites/... \
