@@ -4,10 +4,13 @@ import (
 	"bytes"
 	"fmt"
 	"iter"
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
 const (
@@ -25,6 +28,7 @@ var (
 	alterTable  = regexp.MustCompile(`^alter table (?:if exists )?(?:only )?` + tableName + ` (.*)`)
 	alteration  = regexp.MustCompile(`^(add|modify|change|drop) (?:column )?(?:if (?:not )?exists )?(.+)`)
 	dropTable   = regexp.MustCompile(`^drop table (?:if exists )?` + tableName + `$`)
+	nextID      = regexp.MustCompile(` auto_increment=\d+`)
 	useDatabase = regexp.MustCompile(`^use (\S+)$`)
 )
 
@@ -40,22 +44,46 @@ func ReadSchema(path string) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	tables := tablesOf(dump)
+
+	tables, databases := readDump(dump)
+	if other := otherNacosDatabase(tables, databases); other != "" {
+		return nil, fmt.Errorf("%s: expected one database of Nacos, found several with different tables, such as %q: dump only the database of this cluster",
+			path, plaintext.Cut(other, 64))
+	}
 	if tables["config_info"] == "" {
 		return nil, fmt.Errorf("%s: %s; found %d other tables", path, expected, len(tables))
 	}
 	return tables, nil
 }
 
-// tablesOf returns the tables of the last database that has config_info, or else of the last database with tables.
+// otherNacosDatabase returns the name of a database of Nacos for which a verdict on the chosen tables would not hold, or "".
+func otherNacosDatabase(chosen map[string]string, databases map[string]map[string]string) string {
+	isSame := func(a, b string) bool { return nextID.ReplaceAllString(a, "") == nextID.ReplaceAllString(b, "") }
+
+	for _, name := range slices.Sorted(maps.Keys(databases)) {
+		tables := databases[name]
+		if tables["config_info"] != "" && !maps.EqualFunc(tables, chosen, isSame) {
+			return name
+		}
+	}
+	return ""
+}
+
 func tablesOf(dump []byte) map[string]string {
+	tables, _ := readDump(dump)
+	return tables
+}
+
+// readDump chooses the tables of the last database that has config_info, or else of the last database with tables.
+// It also returns the tables of each database that the dump names.
+func readDump(dump []byte) (chosen map[string]string, databases map[string]map[string]string) {
 	if decoder := inputfile.UTF16(dump); decoder != nil {
 		dump, _ = decoder.Bytes(dump) // it replaces damaged characters
 	}
 
 	current := map[string]string{}
-	chosen := current
-	databases := map[string]map[string]string{}
+	chosen = current
+	databases = map[string]map[string]string{}
 	for statement := range statements(dump) {
 		if bytes.HasPrefix(bytes.TrimSpace(statement), []byte("INSERT")) { // nearly all of a dump with data
 			continue
@@ -75,7 +103,7 @@ func tablesOf(dump []byte) map[string]string {
 		}
 	}
 
-	return chosen
+	return chosen, databases
 }
 
 func normalized(statement []byte) string {

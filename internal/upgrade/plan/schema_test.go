@@ -3,6 +3,8 @@ package plan
 import (
 	"maps"
 	"math/rand/v2"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -100,4 +102,20 @@ func TestTheStatementsCompleteAnyTable(t *testing.T) {
 func TestALaterOfficialSchemaIsWideEnough(t *testing.T) {
 	expectPlan(t, withSchema("2.4.3", ""), "2.0.3", "2.0.4", "")
 	expectPlan(t, withSchema("2.4.3", "DROP TABLE roles"), "2.0.3", "2.0.4", "database", "lacks roles")
+}
+
+func TestADumpWithDifferentDatabasesOfNacosIsRefused(t *testing.T) {
+	g := NewWithT(t)
+	readWith := func(second string) error {
+		path := filepath.Join(t.TempDir(), "dump.sql")
+		dump := "USE live; CREATE TABLE config_info (a int) AUTO_INCREMENT=7; USE staging; CREATE TABLE " + second
+		g.Expect(os.WriteFile(path, []byte(dump), 0o600)).To(Succeed())
+
+		_, err := ReadSchema(path)
+		return err
+	}
+
+	g.Expect(readWith("config_info (a int, b int)")).To(MatchError(ContainSubstring(`such as "live"`)))
+	g.Expect(readWith("config_info (a int)")).To(Succeed())
+	g.Expect(readWith("orders (b int)")).To(Succeed())
 }
