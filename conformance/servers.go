@@ -80,7 +80,7 @@ func (e environment) WithServer(ctx context.Context, s engine.Server, use func(c
 	if err != nil {
 		return engine.Untestable("a further server (%s) is needed: %w", s.Name, err)
 	}
-	defer source.Close()
+	defer source.Close() // the first source reports an error when it is closed
 
 	target := source.Target()
 	target.Line = e.Target().Line // a baseline may have chosen them
