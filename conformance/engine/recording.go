@@ -30,8 +30,10 @@ func EvaluateRecording(checks []Check, recording *reports.Recording, trust Laten
 		part := *recording.Log
 		var err error
 		scenarios := groups[key][0].Scenarios
-		if repeated, recorded := again(groups[key][0], recording.Log); recorded {
-			scenarios = slices.Concat(scenarios, repeated.Scenarios)
+		for _, suffix := range []string{secondRecording, thirdRecording} {
+			if repeated, recorded := again(groups[key][0], recording.Log, suffix); recorded {
+				scenarios = slices.Concat(scenarios, repeated.Scenarios)
+			}
 		}
 		if part.Events, err = recording.Events(scenarios...); err != nil {
 			return nil, err

@@ -15,6 +15,9 @@ import (
 // secondRecording ends the id of a scenario that is recorded once more.
 const secondRecording = "#2"
 
+// thirdRecording ends the id of a scenario whose second recording was spoiled while further targets used the machine.
+const thirdRecording = "#3"
+
 // secondRecordingDelay separates two recordings that run side by side, so that one stall does not meet the same step of both.
 const secondRecordingDelay = 15 * time.Second
 
@@ -35,6 +38,61 @@ func (r serverRun[E]) repeat(ctx context.Context) {
 	shared, alone, lanes := r.planRepetition(ctx)
 	r.runPhase(ctx, shared, lanes)
 	r.runPhase(ctx, alone, 1)
+}
+
+// repeatAfterLoad waits for the end of the further targets, and records the scenarios a third time that still prove nothing. If all
+// second recordings waited for that end, every run would be longer.
+func (r serverRun[E]) repeatAfterLoad(ctx context.Context) {
+	if r.awaitFurther == nil || r.Plan.options.Budget > 0 {
+		return
+	}
+
+	scenarios := r.spoiledTwice()
+	if len(scenarios) == 0 {
+		return
+	}
+
+	r.awaitFurther()
+	for _, phase := range phasesOfTarget(scenarios, r.Plan.options) {
+		r.runPhase(ctx, phase, r.Plan.options.maxLive())
+	}
+}
+
+// spoiledTwice returns the scenarios with the ids of their third recordings.
+func (r serverRun[E]) spoiledTwice() (scenarios []Scenario[E]) {
+	r.choosing.Lock()
+	defer r.choosing.Unlock()
+
+	r.mu.Lock()
+	log := r.log
+	r.mu.Unlock()
+
+	b := r.evaluationOf(&log)
+	hasStalled := func(id string) bool { return b.stalled(id, stallsOfTool(&log)) }
+
+	spoiled := map[string]bool{}
+	for _, c := range r.Plan.Checks() {
+		repeated, recorded := again(c, &log, secondRecording)
+		if !recorded {
+			continue
+		}
+
+		result := b.evaluateLast(c)
+		failed := mayBeRepeated(result) && !isExpected(log.Expectations, c, result)
+		if result.Verdict == reports.Inconclusive || (failed && slices.ContainsFunc(repeated.Scenarios, hasStalled)) {
+			for _, id := range c.Scenarios {
+				spoiled[id] = true
+			}
+		}
+	}
+
+	for _, t := range r.foreground() {
+		if spoiled[t.ID] && !t.Class.ChangesWholeTarget() {
+			t.ID += thirdRecording
+			scenarios = append(scenarios, t)
+		}
+	}
+	return scenarios
 }
 
 // foreground returns the scenarios of the target, except those that recordInBackground records twice anyway.
@@ -245,13 +303,15 @@ func repetitionNote[E any](scenarios []Scenario[E], lanes int, o Options, droppe
 // ScenarioOf returns the id of the scenario of a timeline, which can be a second recording.
 func ScenarioOf(timeline string) string { return firstRecording(timeline) }
 
-func firstRecording(id string) string { return strings.TrimSuffix(id, secondRecording) }
+func firstRecording(id string) string {
+	return strings.TrimSuffix(strings.TrimSuffix(id, secondRecording), thirdRecording)
+}
 
-// again returns the check as it reads the second recordings of its scenarios, false if one of them is not complete.
-func again(c Check, log *reports.Log) (_ Check, recorded bool) {
+// again returns the check as it reads the second or third recordings of its scenarios, false if one of them is not complete.
+func again(c Check, log *reports.Log, recording string) (_ Check, recorded bool) {
 	var ids []string
 	for _, id := range c.Scenarios {
-		id += secondRecording
+		id += recording
 		if !slices.ContainsFunc(log.Ends, func(e reports.TimelineEnd) bool { return e.Timeline == id && e.Outcome != reports.OutcomeStopped }) {
 			return c, false
 		}
@@ -261,19 +321,35 @@ func again(c Check, log *reports.Log) (_ Check, recorded bool) {
 	return c, len(ids) > 0
 }
 
-// evaluateLast is evaluate on the second recording, if there is one and the check has not passed on the first.
+// mayBeRepeated reports whether a further recording can replace a result.
+func mayBeRepeated(result reports.Result) bool {
+	return slices.Contains([]reports.Verdict{reports.Fail, reports.Untestable, reports.Inconclusive}, result.Verdict)
+}
+
+// evaluateLast is evaluate on the last recording, unless the check has passed on an earlier one.
 func (b *evaluation) evaluateLast(c Check) reports.Result {
 	first := b.evaluate(c)
-	if !slices.Contains([]reports.Verdict{reports.Fail, reports.Untestable, reports.Inconclusive}, first.Verdict) {
-		return first
+
+	result := first
+	for _, recording := range []string{secondRecording, thirdRecording} {
+		if !mayBeRepeated(result) {
+			break
+		}
+
+		repeated, recorded := again(c, b.log, recording)
+		if !recorded || b.isSecondNeedless(c, first) {
+			break
+		}
+		result = b.evaluateRepeated(repeated, first)
 	}
-	repeated, recorded := again(c, b.log)
-	if !recorded || b.isSecondNeedless(c, first) {
-		return first
-	}
+	return result
+}
+
+// evaluateRepeated evaluates a check that again has returned.
+func (b *evaluation) evaluateRepeated(repeated Check, first reports.Result) reports.Result {
 	second := b.evaluate(repeated)
 	// A slow recording without the prerequisite is inconclusive, but has ended in the same way.
-	endsDiffer := slices.ContainsFunc(c.Scenarios, func(id string) bool { return b.ends[id].Reason != b.ends[id+secondRecording].Reason })
+	endsDiffer := slices.ContainsFunc(repeated.Scenarios, func(id string) bool { return b.ends[id].Reason != b.ends[firstRecording(id)].Reason })
 	hadPrerequisite := first.Verdict != reports.Untestable && (first.Code != second.Code || endsDiffer)
 	switch {
 	case second.Verdict == reports.Untestable && hadPrerequisite:

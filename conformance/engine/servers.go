@@ -38,6 +38,8 @@ type serverRun[E any] struct {
 	phases [][]Scenario[E]
 	// isFirst is false for a further target.
 	isFirst bool
+	// awaitFurther returns when all further targets have ended. It is nil for those, and in a run without them.
+	awaitFurther func()
 }
 
 // recordOnAllServers returns when the scenarios of all targets have ended.
@@ -59,6 +61,9 @@ func (r *run[E]) recordOnAllServers(ctx context.Context) {
 	})
 
 	first := serverRun[E]{run: r, env: r.Environment, phases: all[0], isFirst: true}
+	if len(all) > 1 {
+		first.awaitFurther = further.Wait
+	}
 	first.recordAndWatch(ctx)
 }
 
@@ -137,6 +142,7 @@ func (r serverRun[E]) recordPhases(ctx context.Context) {
 
 	r.allowLoad()
 	r.repeat(ctx)
+	r.repeatAfterLoad(ctx)
 	r.runPhase(ctx, last, 1)
 }
 

@@ -154,3 +154,32 @@ func TestTheEstimateFollowsThePace(t *testing.T) {
 		NewWithT(t).Expect(e.left[half/time.Second]).To(BeNumerically("~", half, half*4/10))
 	}
 }
+
+func TestAScenarioThatTheLoadSpoilsTwiceIsRecordedAfterIt(t *testing.T) {
+	for _, want := range []reports.Verdict{reports.Pass, reports.Fail} {
+		var isQuiet atomic.Bool
+		load := needing(engine.NeedsCPU, lasting("a.load", time.Minute))
+		load.Run = func(context.Context, string, *engine.Recorder) error {
+			time.Sleep(load.Duration)
+			isQuiet.Store(true)
+			return nil
+		}
+
+		timed := lasting("a.timed", 2*time.Second)
+		timed.Repeatable = true
+		timed.Run = func(_ context.Context, _ string, rec *engine.Recorder) error {
+			if !isQuiet.Load() {
+				rec.Record(reports.KindRequest, "read", time.Now(), time.Now().Add(time.Second), nil)
+			} else if want == reports.Pass {
+				rec.Mark("end")
+			}
+			time.Sleep(timed.Duration)
+			return nil
+		}
+
+		log := runGate(t, 1, nil, timed, onServer("x", load))
+
+		NewWithT(t).Expect(result(log, "rule.a.timed.v1").Verdict).To(Equal(want))
+		NewWithT(t).Expect(log.Ends).To(ContainElement(HaveField("Timeline", "a.timed#3")))
+	}
+}
