@@ -26,7 +26,7 @@ type Supply struct {
 	nodeStart time.Duration
 }
 
-// A node is costly above these figures. At its start, a node of Nacos takes more than 10 s of processor time and 300 MiB.
+// A node is costly above these figures. At its start, a node of Nacos takes more than 20 s of processor time and 300 MiB.
 const (
 	cheapStart  = 5 * time.Second
 	cheapMemory = 200 << 20
@@ -80,20 +80,14 @@ func cheapClusters(nodes, cores int) int {
 	return max(cores*nodesPerCore/max(nodes, 3), 1) // the clients cost as much for fewer nodes
 }
 
-// costlyClusters leaves a quarter of the processors for starts, which take turns: three running nodes of Nacos with their clients need
-// half a core. A cluster gets more cores on a slow machine, which shows in the processor time that its start has taken.
+// costlyClusters leaves half of the processors for starts: three running nodes of Nacos with their clients need half a core. A cluster
+// gets more cores if its start, which has taken the given processor time, could otherwise outlast the time that nodes may take.
 func costlyClusters(nodes, cores int, start time.Duration) int {
-	const nodesPerTwoCores, startPerCore = 9, 150 * time.Second
+	const nodesPerCore, startPerCore = 3, 150 * time.Second
 
-	byNodes := cores * nodesPerTwoCores / (2 * max(nodes, 3)) // the clients cost as much for fewer nodes
-	byStart := time.Duration(cores) * startPerCore / max(start, time.Second)
-	return min(byNodes, int(byStart))
-}
-
-// turns returns how many costly clusters may start nodes at the same time.
-func (s *Supply) turns() int {
-	const clustersPerTurn = 3
-	return (max(s.Parallel, 1) + clustersPerTurn - 1) / clustersPerTurn
+	coresForRunning := float64(nodes) / nodesPerCore
+	coresForStart := start.Seconds() / startPerCore.Seconds()
+	return int(float64(cores) / max(coresForRunning, coresForStart, 1))
 }
 
 // freeMemory returns 0 if the system does not say.
@@ -120,8 +114,6 @@ type lease struct {
 // pool has the clusters that no scenario uses at the moment.
 type pool struct {
 	supply Supply
-	// starting has an element for each costly cluster that is starting nodes. It is nil for cheap clusters.
-	starting chan struct{}
 
 	mu   sync.Mutex
 	idle []lease
@@ -136,36 +128,10 @@ func newPool(o Options) *pool {
 		}}}
 	case o.Supply == nil:
 		return &pool{idle: []lease{{Cluster: o.Cluster}}}
+	case o.Supply.RemoveFirst == nil:
+		return &pool{supply: *o.Supply}
 	}
-
-	p := &pool{supply: *o.Supply}
-	if o.Supply.RemoveFirst != nil {
-		p.idle = []lease{{Cluster: o.Cluster, remove: o.Supply.RemoveFirst}}
-	}
-	if o.Supply.Reuses {
-		p.starting = make(chan struct{}, o.Supply.turns())
-	}
-	return p
-}
-
-// longestTurn keeps a long fault, or a node that does not come back, from delaying other clusters.
-const longestTurn = 90 * time.Second
-
-// takeTurn waits until a cluster may start nodes. Many starts at once would make the running clusters late.
-func (p *pool) takeTurn(ctx context.Context) (end func()) {
-	if p.starting == nil {
-		return func() {}
-	}
-
-	select {
-	case p.starting <- struct{}{}:
-	case <-ctx.Done():
-		return func() {}
-	}
-
-	end = sync.OnceFunc(func() { <-p.starting })
-	time.AfterFunc(longestTurn, end)
-	return end
+	return &pool{supply: *o.Supply, idle: []lease{{Cluster: o.Cluster, remove: o.Supply.RemoveFirst}}}
 }
 
 func (p *pool) canReplace() bool { return p.supply.Start != nil }
@@ -183,9 +149,6 @@ func (p *pool) take(ctx context.Context, name string) (l lease, err error) {
 		return l, nil
 	}
 	p.mu.Unlock()
-
-	endTurn := p.takeTurn(ctx)
-	defer endTurn()
 
 	l.Cluster, l.remove, err = p.supply.Start(ctx, name)
 	return l, err
