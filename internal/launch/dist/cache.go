@@ -54,7 +54,7 @@ func (c cache) open(ctx context.Context, key string, fill func(*jarWriter) error
 	if err != nil {
 		return nil, err
 	}
-	defer unlock()
+	defer func() { _ = unlock() }() // the lock also ends with this program
 
 	dir := filepath.Join(c.dir, key)
 	jars, checksum := readJars(dir)
