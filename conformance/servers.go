@@ -57,7 +57,7 @@ func serverFor(t engine.Scenario[*fixtures.Target], version string) *engine.Serv
 		return &engine.Server{Name: "restarts"}
 	case t.Last:
 		return &engine.Server{Name: "harmful"}
-	case t.Needs == engine.NeedsCPU || sweep.ReadsLog(t.ID):
+	case t.Need == engine.NeedsCPU || sweep.ReadsLog(t.ID):
 		return &engine.Server{Name: "sweep"}
 	case t.Class.ChangesWholeTarget():
 		return &engine.Server{Name: "switches"}

@@ -22,7 +22,7 @@ type Options struct {
 	Tiers []string
 	// All also records the slow groups.
 	All bool
-	// Waits is for a run that takes minutes anyway. It also records the slow groups that only need time, and schedules by Scenario.Needs.
+	// Waits is for a run that takes minutes anyway. It also records the slow groups that only need time, and schedules by Scenario.Need.
 	Waits bool
 	// TimePerCase is the expected pace of the scenarios that count cases, until the run has measured it.
 	TimePerCase time.Duration

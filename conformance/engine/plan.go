@@ -108,7 +108,7 @@ func (p *Plan[E]) choose(timelines map[string]Scenario[E]) error {
 			if t.Group == Optional && !p.options.All {
 				c.skip(NotSlow, "its scenario is optional; --all runs it")
 			}
-			runsBeside := p.options.Waits && t.Needs == NeedsTime
+			runsBeside := p.options.Waits && t.Need == NeedsTime
 			if t.Group != "" && !p.options.All && !runsBeside {
 				c.skip(NotSlow, "it takes more than a minute; --all runs it")
 			}

@@ -31,9 +31,9 @@ func stageOf[E any](t Scenario[E], o Options) stage {
 	switch {
 	case t.Class == Quiet:
 		return quietStage
-	case isParallel && followsNeeds && t.Needs == NeedsTime:
+	case isParallel && followsNeeds && t.Need == NeedsTime:
 		return waitingStage
-	case isParallel && followsNeeds && t.Needs == NeedsCPU:
+	case isParallel && followsNeeds && t.Need == NeedsCPU:
 		return loadStage
 	case isParallel:
 		return sharedStage
@@ -81,7 +81,7 @@ func phases[E any](scenarios []Scenario[E], o Options) [][]Scenario[E] {
 func workOf[E any](scenarios []Scenario[E]) (work time.Duration) {
 	for _, t := range scenarios {
 		work += t.Duration
-		if t.Needs == NeedsCPU {
+		if t.Need == NeedsCPU {
 			work += t.Duration
 		}
 	}
@@ -131,7 +131,7 @@ func byServer[E any](phases [][]Scenario[E]) [][][]Scenario[E] {
 }
 
 func needsCPU[E any](phase []Scenario[E]) bool {
-	return slices.ContainsFunc(phase, func(t Scenario[E]) bool { return t.Needs == NeedsCPU })
+	return slices.ContainsFunc(phase, func(t Scenario[E]) bool { return t.Need == NeedsCPU })
 }
 
 // restartPhases returns as few phases as possible whose scenarios can all run at once. Each scenario lasts longer by the time for

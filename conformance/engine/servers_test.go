@@ -60,7 +60,7 @@ func runGate(t *testing.T, places int, observer engine.Observer, scenarios ...ti
 }
 
 func needing(need engine.Need, t timeline) timeline {
-	t.Needs = need
+	t.Need = need
 	return t
 }
 

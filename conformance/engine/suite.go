@@ -61,7 +61,7 @@ type Scenario[E any] struct {
 	// Description is one sentence for readers of plans and reports.
 	Description string
 	Class       Class
-	Needs       Need
+	Need        Need
 	// Server is the further target of the scenario, nil for the first target. The environment must then be a ServerStarter.
 	Server *Server
 	// Cases returns how often the scenario plans to call Recorder.CountCase. It may be nil.

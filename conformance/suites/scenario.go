@@ -30,8 +30,8 @@ type Scenario struct {
 	Class engine.Class
 	// Group names the slow group that the scenario belongs to, empty for none.
 	Group string
-	// Needs is engine.NeedsTime when empty in a slow group.
-	Needs engine.Need
+	// Need is engine.NeedsTime when empty in a slow group.
+	Need engine.Need
 	// Server is nil unless the scenario needs a server of its own.
 	Server *engine.Server
 	// Run acts on the server.
@@ -60,7 +60,7 @@ func NewSuite(area string, scenarios []Scenario) engine.Suite[*fixtures.Target] 
 			s.Class = engine.Shared
 		}
 		if s.Group != "" && s.Group != engine.Optional {
-			s.Needs = cmp.Or(s.Needs, engine.NeedsTime)
+			s.Need = cmp.Or(s.Need, engine.NeedsTime)
 		}
 		if len(s.APIs) == 0 {
 			s.APIs = []*api.Version{api.V1}
@@ -97,7 +97,7 @@ func (s Scenario) over(version *api.Version) (engine.Scenario[*fixtures.Target],
 	return engine.Scenario[*fixtures.Target]{
 		ID: id, Description: s.Description, Class: s.Class, Group: s.Group, Duration: plan.Duration, Features: plan.Features,
 		Writes: plan.Writes, FormerArea: s.FormerArea, Repeatable: s.Class != engine.Destructive || s.Repeatable,
-		RestartsAfter: plan.RestartsAfter, Needs: s.Needs, Server: s.Server,
+		RestartsAfter: plan.RestartsAfter, Need: s.Need, Server: s.Server,
 		Run: func(ctx context.Context, target *fixtures.Target, rec *engine.Recorder) error {
 			if s.Class.ChangesWholeTarget() {
 				ctx = client.WithoutVisibility(ctx)

@@ -41,7 +41,7 @@ type agedEvent struct {
 func (s *Sweep) oldDataScenarios() []engine.Scenario[*fixtures.Target] {
 	return []engine.Scenario[*fixtures.Target]{
 		{
-			ID: OldDataScenario, Class: engine.Shared, Needs: engine.NeedsTime, Duration: 305 * time.Second, Waiting: s.timeLimit(),
+			ID: OldDataScenario, Class: engine.Shared, Need: engine.NeedsTime, Duration: 305 * time.Second, Waiting: s.timeLimit(),
 			Description: "Items and their twins are edited, emptied or abandoned, and read through all routes while they age.",
 			Run: func(ctx context.Context, target *fixtures.Target, rec *engine.Recorder) error {
 				s.newOldRun(target).recordAging(ctx, rec)
@@ -49,7 +49,7 @@ func (s *Sweep) oldDataScenarios() []engine.Scenario[*fixtures.Target] {
 			},
 		},
 		{
-			ID: RestartedDataScenario, Class: engine.Exclusive, Needs: engine.NeedsTime, Server: &engine.Server{Name: "old-data"},
+			ID: RestartedDataScenario, Class: engine.Exclusive, Need: engine.NeedsTime, Server: &engine.Server{Name: "old-data"},
 			Duration: 270 * time.Second, Waiting: s.timeLimit(),
 			Description: "Items are stored before and after a snapshot of Raft, and read through all routes while the restarted server ages.",
 			Run: func(ctx context.Context, target *fixtures.Target, rec *engine.Recorder) error {

@@ -57,7 +57,7 @@ type storedCopy struct {
 
 func (s *Sweep) restartScenario() engine.Scenario[*fixtures.Target] {
 	return engine.Scenario[*fixtures.Target]{
-		ID: RestartScenario, Class: engine.Exclusive, Needs: engine.NeedsCPU,
+		ID: RestartScenario, Class: engine.Exclusive, Need: engine.NeedsCPU,
 		Duration: plannedTime, RestartsAfter: time.Second, Waiting: s.timeLimit(),
 		Description: "Each kind of stored item is written before and after the server is killed. Two more restarts follow.",
 		Run: func(ctx context.Context, target *fixtures.Target, rec *engine.Recorder) error {

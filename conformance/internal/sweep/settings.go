@@ -29,7 +29,7 @@ const (
 func (s *Sweep) settingScenarios() (all []engine.Scenario[*fixtures.Target]) {
 	for _, server := range s.furtherServers() {
 		all = append(all, engine.Scenario[*fixtures.Target]{
-			ID: server.scenarioID(), Class: engine.Shared, Needs: engine.NeedsCPU, Server: server.spec(),
+			ID: server.scenarioID(), Class: engine.Shared, Need: engine.NeedsCPU, Server: server.spec(),
 			Duration: time.Minute, Waiting: s.timeLimit(),
 			Cases:       func() int { return s.countAttemptsOn(server) },
 			Description: fmt.Sprintf("A further server runs with other %s, and gets the cases that show their effects.", server.name),

@@ -201,7 +201,7 @@ func examplesOf(r *description.Route) []*testCase {
 func (s *Sweep) scenario(a *description.Area, isHarmful bool) engine.Scenario[*fixtures.Target] {
 	id := scenarioOf(a.Name, isHarmful)
 	scenario := engine.Scenario[*fixtures.Target]{
-		ID: id, Class: engine.Shared, Needs: engine.NeedsCPU, Duration: plannedTime, Waiting: s.timeLimit(),
+		ID: id, Class: engine.Shared, Need: engine.NeedsCPU, Duration: plannedTime, Waiting: s.timeLimit(),
 		Cases:       func() int { return s.countAttempts(s.selected[id]) },
 		Description: fmt.Sprintf("Each route of the area %s gets a fixed list of cases. Those that differ from Nacos are repeated.", a.Name),
 		Run: func(ctx context.Context, target *fixtures.Target, rec *engine.Recorder) error {
