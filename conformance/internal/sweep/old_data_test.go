@@ -178,3 +178,18 @@ func TestARecordedRunKeepsItsChecksOfOldData(t *testing.T) {
 	log := &reports.Log{Header: reports.Header{Line: "2.5"}, Plan: reports.Plan{Checks: []reports.PlannedCheck{planned}}}
 	NewWithT(t).Expect(New(OptionsOf(log)).oldDataChecks()).To(HaveEach(HaveField("Rule.Applies", true)))
 }
+
+// With Derby, the history of a first publication has the id of its configuration only by chance.
+func TestOldDataAsksOnlyForTheIDsOfUpdatedConfigurations(t *testing.T) {
+	for _, item := range oldItems() {
+		publications := 0
+		for _, step := range item.allSteps() {
+			switch strings.Fields(step)[0] {
+			case "publish":
+				publications++
+			case "get-config-details":
+				NewWithT(t).Expect(publications).To(BeNumerically(">", 1), item.Name)
+			}
+		}
+	}
+}

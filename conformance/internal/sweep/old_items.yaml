@@ -159,7 +159,8 @@ running:
     area: config
     period: 5s
     twins: *names
-    given: [&old publish content=old, get-config-details, list-history]
+    # With Derby, get-previous finds a first publication only if two ids of Nacos come from the same millisecond. It always finds an update.
+    given: [publish content=first, pause, &old publish content=old, get-config-details, list-history]
     watched: [get-config, messages]
     stages: # the first wait lets the notifications for the first content pass
       - {name: listened to, after: 30s, all: [listen], lasts: 70s}
