@@ -38,7 +38,7 @@ const (
 // Options.Destructive, which the caller also sets for targets that the tool started.
 func (c Class) ChangesWholeTarget() bool { return c == Exclusive || c == Destructive }
 
-// Need is what a scenario needs of the test machine. Without one, it measures time and needs prompt answers.
+// Need is the resource that a scenario mostly uses. A scenario without a Need measures time and needs prompt answers.
 type Need string
 
 const (

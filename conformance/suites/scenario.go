@@ -32,7 +32,7 @@ type Scenario struct {
 	Group string
 	// Need is engine.NeedsTime when empty in a slow group.
 	Need engine.Need
-	// Server is nil unless the scenario needs a server of its own.
+	// Server is nil unless the scenario needs a separate server.
 	Server *engine.Server
 	// Run acts on the server.
 	Run func(s *client.Session)

@@ -48,7 +48,7 @@ type Reading struct {
 	Invalid        Effect
 }
 
-// Effect is what an invalid value does.
+// Effect is the server's reaction to an invalid value.
 type Effect string
 
 // The effects of an invalid value.

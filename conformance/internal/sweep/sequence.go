@@ -15,7 +15,7 @@ import (
 // loggedIn is the caller with the token of the last login of a sequence.
 const loggedIn = "user"
 
-// sendSequence sends each step of a case once, in a namespace of its own. The steps after the request of the case may write too.
+// sendSequence sends each step of a case once, in a separate namespace. The steps after the request of the case may write too.
 func (a *attempt) sendSequence(ctx context.Context, c *testCase) {
 	a.variables["space"] = a.variables["id"]
 	maps.Copy(a.variables, c.subject)

@@ -143,7 +143,7 @@ func (u transition) consoleConflicts(members []hostPort, takenBy map[hostPort]st
 		hasConsole[m.host] = true
 	}
 
-	// Each container can have a network of its own for its console.
+	// Each container can have a separate network for its console.
 	isContainer := u.Home != nil && len(u.Home.environment) > 0
 	isCertain := setting.doubt == "" && ((!setting.isSet && !isContainer) || len(conflicts) == len(members))
 

@@ -21,7 +21,7 @@ type sources struct{ variables, files map[string]string }
 
 func newSources() sources { return sources{map[string]string{}, map[string]string{}} }
 
-// nextNode is what a node will start with after its upgrade.
+// nextNode has the settings that a node will start with after its upgrade.
 type nextNode struct {
 	sources
 	// running has the sources of the old container. usesRunning is true if they replace something that could not be read.
