@@ -5,11 +5,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"net"
 	"net/netip"
 	"strconv"
 
+	"github.com/nacos-tck/nacos-tck/internal/freeport"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/probe"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
@@ -20,20 +20,16 @@ const defaultPort = 8848
 // MaxPort is the highest HTTP port that leaves room for the other ports.
 const MaxPort = 65535 - wire.ClusterOffset
 
-// attempts limits the search for free ports.
-const attempts = 64
-
-// Automatic HTTP ports are between these, so that all ports of a server are below those that systems give to outgoing connections
-// (from 32768 on). Closed connections occupy their ports for a minute, and a load test has thousands of them.
-const (
-	firstAutomatic = 10000
-	lastAutomatic  = 32767 - wire.ClusterOffset
-)
-
 // ports are the listeners of a server. All but http can be nil.
-type ports struct{ http, grpc, cluster, console net.Listener }
+type ports struct {
+	http, grpc, cluster, console net.Listener
+	// reservation is nil unless the server has chosen its ports itself.
+	reservation *freeport.Reservation
+}
 
 func (p ports) close() error {
+	defer p.reservation.Release()
+
 	var problems []error
 	for _, l := range []net.Listener{p.http, p.grpc, p.cluster, p.console} {
 		if l != nil {
@@ -99,15 +95,14 @@ func (o options) listenServer(ctx context.Context, grpc bool) (ports, error) {
 	if o.memory != nil {
 		return o.listenFrom(ctx, defaultPort, grpc)
 	}
-	var problem error
-	for range attempts {
-		p, err := o.listenFrom(ctx, firstAutomatic+rand.IntN(lastAutomatic-firstAutomatic+1), grpc)
-		if err == nil {
-			return p, nil
-		}
-		problem = err
-	}
-	return ports{}, fmt.Errorf("found no free HTTP port with free ports %d and %d above it in %d attempts: %w", wire.GRPCOffset, wire.ClusterOffset, attempts, problem)
+
+	var p ports
+	reservation, err := freeport.Reserve(func(port int) (err error) {
+		p, err = o.listenFrom(ctx, port, grpc)
+		return err
+	})
+	p.reservation = reservation
+	return p, err
 }
 
 // openPackets returns the function that opens the UDP socket for pushes, nil for no pushes.

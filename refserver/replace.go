@@ -59,6 +59,7 @@ func (s *Server) successor(opts []Option) (*Server, error) {
 	next.b.Auth.SeedsAdministrator = next.b.Auth.SeedsAdministrator || s.b.Auth.SeedsAdministrator
 	next.http = s.http
 	next.console = s.console
+	next.reservation = s.reservation
 	if next.b.Server.GRPC {
 		next.grpc = s.http.Above(wire.GRPCOffset)
 		next.cluster = s.http.Above(wire.ClusterOffset)

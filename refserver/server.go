@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/freeport"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/clock"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/cluster"
@@ -45,7 +46,9 @@ type Server struct {
 	http *connector.Shared
 	// grpc, cluster and console are nil for servers without these ports.
 	grpc, cluster, console *connector.Shared
-	store                  *store.Store // nil without a data directory
+	// reservation keeps automatic ports for the server while it is stopped.
+	reservation *freeport.Reservation
+	store       *store.Store // nil without a data directory
 	// peers is the cluster that the server is a member of, nil for none.
 	peers cluster.Peers
 	disk  *raftlog.Disk // nil for a single server
@@ -157,6 +160,7 @@ func (s *Server) open(ctx context.Context) error {
 	s.grpc = connector.Share(p.grpc)
 	s.cluster = connector.Share(p.cluster)
 	s.console = connector.Share(p.console)
+	s.reservation = p.reservation
 	return nil
 }
 
@@ -207,6 +211,7 @@ func (s *Server) begin(ctx context.Context) (err error) {
 func (s *Server) close() error {
 	s.ended = true
 	problems := s.closeFiles()
+	s.reservation.Release()
 	if s.remote != nil {
 		s.remote.Close()
 	}

@@ -33,7 +33,7 @@ func (s setting) startSDK(ctx context.Context, role string, login account, names
 	if err := os.MkdirAll(home, 0o755); err != nil {
 		return nil, err
 	}
-	free, err := reserveAddress()
+	free, err := process.FreeAddress()
 	if err != nil {
 		return nil, err
 	}

@@ -4,7 +4,7 @@ import (
 	"net/netip"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/launch/process"
+	"github.com/nacos-tck/nacos-tck/internal/freeport"
 )
 
 const (
@@ -27,5 +27,5 @@ func (d *Distribution) StartsConsole(s Settings) bool {
 
 // ConsoleOf returns the address of the console of the node with a main address.
 func ConsoleOf(main netip.AddrPort) netip.AddrPort {
-	return netip.AddrPortFrom(main.Addr(), main.Port()+process.ConsoleOffset)
+	return netip.AddrPortFrom(main.Addr(), main.Port()+freeport.ConsoleOffset)
 }

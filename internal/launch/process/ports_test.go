@@ -1,6 +1,10 @@
 package process
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/nacos-tck/nacos-tck/internal/freeport"
+)
 
 func TestServersThatStartTogetherShareNoPort(t *testing.T) {
 	lastOwner := map[int]int{}
@@ -10,9 +14,9 @@ func TestServersThatStartTogetherShareNoPort(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		for _, offset := range portOffsets {
+		for _, offset := range freeport.Offsets {
 			port := int(address.Port()) + offset
-			if owner, isUsed := lastOwner[port]; isUsed && server-owner <= len(recent.addresses) {
+			if owner, isUsed := lastOwner[port]; isUsed && server-owner <= len(recent.reservations) {
 				t.Errorf("the servers %d and %d have both got the port %d", owner, server, port)
 			}
 			lastOwner[port] = server

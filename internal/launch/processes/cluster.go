@@ -174,7 +174,7 @@ func (c *processes) addresses() (all []netip.AddrPort, err error) {
 	for i := range c.options.Nodes {
 		address := netip.AddrPortFrom(nodeHost(i), mainPort)
 		if c.network == nil {
-			if address, err = process.FreeAddress(all...); err != nil {
+			if address, err = process.FreeAddress(); err != nil {
 				return nil, err
 			}
 		}
