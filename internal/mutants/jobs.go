@@ -3,6 +3,7 @@ package mutants
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
@@ -11,21 +12,22 @@ import (
 // OfJobs returns a mutant for each defect that each background job can have. Only a baseline detects them, so All lacks them.
 func OfJobs() (all []Mutant) {
 	const naming, config, restarted = "naming.sweep.old-data.", "config.sweep.old-data.", "naming.sweep.old-data-restarted."
+	const pushes = naming + "pushes " + naming + "udp-pushes"
 	withoutKey := []behaviour.JobDefect{behaviour.DoesNotRun}
 	byName := []behaviour.JobDefect{behaviour.DoesNotRun, behaviour.IgnoresNamespace, behaviour.IgnoresGroup}
 	byCluster := append(slices.Clone(byName), behaviour.IgnoresCluster)
 	ofStoredData := []behaviour.JobDefect{behaviour.RunsAfterRestart}
 
-	add := func(id, check string, change func(*behaviour.Behaviour)) {
+	add := func(id, checks string, change func(*behaviour.Behaviour)) {
 		m := mutant("jobs."+id, "A background job has the defect "+id+".", change)
-		m.Kills = []string{check}
+		m.Kills = strings.Fields(checks)
 		all = append(all, m)
 	}
 
 	for _, row := range []struct {
 		job     behaviour.Job
 		defects []behaviour.JobDefect
-		check   string
+		checks  string
 	}{
 		{behaviour.BeatCheck, byCluster, naming + "heartbeats"},
 		{behaviour.HealthCheck, byCluster, naming + "tcp-check"},
@@ -34,14 +36,14 @@ func OfJobs() (all []Mutant) {
 		{behaviour.ServiceCleaner, ofStoredData, restarted + "unused-service"},
 		{behaviour.MetadataCleaner, byCluster, naming + "edited-instance"},
 		{behaviour.MetadataCleaner, ofStoredData, restarted + "edited-instance"},
-		{behaviour.ServicePush, byCluster, naming + "pushes"},
+		{behaviour.ServicePush, byCluster, pushes},
 		{behaviour.ConfigDump, byName, config + "beta"},
 		{behaviour.ConfigNotifier, byName, config + "listeners"},
 		{behaviour.LongPollNotifier, byName, config + "long-polls"},
 	} {
 		for _, defect := range row.defects {
 			fault := behaviour.JobFault{Job: row.job, Defect: defect}
-			add(fmt.Sprint(row.job, ".", defect), row.check, func(b *behaviour.Behaviour) { b.Mutation.Job = fault })
+			add(fmt.Sprint(row.job, ".", defect), row.checks, func(b *behaviour.Behaviour) { b.Mutation.Job = fault })
 		}
 	}
 
@@ -50,6 +52,6 @@ func OfJobs() (all []Mutant) {
 	add("client-cleaner.runs-early", naming+"silent-client", func(b *behaviour.Behaviour) { b.Cleaning.ClientExpiry -= 45 * time.Second })
 	add("beat.renews-twins", naming+"heartbeats", func(b *behaviour.Behaviour) { b.Heartbeat.BeatRenewsNamesakes = true })
 	add("health-check.shares-settings", naming+"http-check", func(b *behaviour.Behaviour) { b.HealthChecks.SharesSettings = true })
-	add("push.shares-views", naming+"pushes", func(b *behaviour.Behaviour) { b.Push.SharesViews = true })
+	add("push.shares-views", pushes, func(b *behaviour.Behaviour) { b.Push.SharesViews = true })
 	return all
 }

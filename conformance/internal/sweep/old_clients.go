@@ -24,10 +24,11 @@ import (
 
 // Steps and reads of old items that are no operations of the API.
 const (
-	holdPoll  = "hold-poll"
-	openPort  = "open-port"
-	messages  = "messages"   // the last push or notification about each subject
-	pingState = "ping-state" // whether the connection with the pings is open
+	holdPoll     = "hold-poll"
+	openPort     = "open-port"
+	subscribeUDP = "subscribe-over-udp"
+	messages     = "messages"   // the last push or notification about each subject
+	pingState    = "ping-state" // whether the connection with the pings is open
 )
 
 // clientActions are what the client of a twin does besides sending requests.
@@ -36,6 +37,7 @@ var clientActions = map[string]func(*oldClients, twin) error{
 	"fall-silent": (*oldClients).fallSilent,
 	"ping":        (*oldClients).ping,
 	holdPoll:      (*oldClients).holdPoll,
+	subscribeUDP:  (*oldClients).subscribeOverUDP,
 	openPort:      (*oldClients).openPort,
 	"close-port":  (*oldClients).closePort,
 }

@@ -102,17 +102,18 @@ func TestOldDataPassesOnASlowServerWhoseJobsRunAtOtherTimes(t *testing.T) {
 func TestEachDefectOfABackgroundJobFailsABaseline(t *testing.T) {
 	baselines := map[string]*baseline.File{}
 	for _, m := range testenv.Some(t, mutants.OfJobs(), 2) {
-		t.Run(m.ID, func(t *testing.T) {
-			check := m.Kills[0]
-			server := agingServer{line: "2.5", uptime: 31 * time.Second} // the cleaner of services then comes as late as it can
-			if baselines[check] == nil {
-				baselines[check], _ = server.run(t, check, nil)
-			}
+		for _, check := range m.Kills {
+			t.Run(m.ID+" "+check, func(t *testing.T) {
+				server := agingServer{line: "2.5", uptime: 31 * time.Second} // the cleaner of services then comes as late as it can
+				if baselines[check] == nil {
+					baselines[check], _ = server.run(t, check, nil)
+				}
 
-			server.mutant = m.ID
-			_, result := server.run(t, check, baselines[check])
-			NewWithT(t).Expect(result.Differences).To(ContainElement(HaveField("Kind", reports.ChangedBehaviour)))
-		})
+				server.mutant = m.ID
+				_, result := server.run(t, check, baselines[check])
+				NewWithT(t).Expect(result.Differences).To(ContainElement(HaveField("Kind", reports.ChangedBehaviour)))
+			})
+		}
 	}
 }
 

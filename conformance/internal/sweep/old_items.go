@@ -151,6 +151,8 @@ func (l *line) routeOf(name string) *description.Route {
 		return cmp.Or(l.steps["renew"], l.steps[name])
 	case holdPoll:
 		return l.steps["poll-briefly"]
+	case subscribeUDP:
+		return l.steps["list-instances.v1-client"]
 	case pingState:
 		return l.steps["subscribe"]
 	}
@@ -163,7 +165,7 @@ func (l *line) asCase(item *oldItem) *testCase {
 	for _, text := range item.allSteps() {
 		name, with, _ := strings.Cut(text, " ")
 		route := l.routeOf(name)
-		needsNoRoute := name == pause || name == messages || (clientActions[name] != nil && name != holdPoll)
+		needsNoRoute := name == pause || name == messages || (clientActions[name] != nil && name != holdPoll && name != subscribeUDP)
 
 		switch {
 		case route != nil:
@@ -205,7 +207,7 @@ func (s *Sweep) readsOf(item *oldItem) (all []oldRead) {
 			all = append(all, s.watchedRead(text, t))
 		}
 	}
-	if item.isConnection() {
+	if item.isConnection() || slices.Contains(item.Given, subscribeUDP) { // other reads would show the random UDP ports
 		return all
 	}
 

@@ -121,10 +121,18 @@ running:
     given: [*keeper, "subscribe subscribedClusters={cluster}"]
     watched: [messages]
     repeats: *keep
-    stages:
+    stages: &pushed
       - {name: registered, steps: [*lasting], others: ["register weight=2 metadata={lasting}"], lasts: 70s}
       - {name: edited, steps: [*edit], lasts: 70s}
       - {name: without heartbeats, steps: [register], others: [deregister], lasts: 110s}
+  - name: udp-pushes
+    period: 5s
+    twins: *all
+    ownConnections: true
+    given: [*keeper, pause, subscribe-over-udp, pause]
+    watched: [messages]
+    repeats: *keep
+    stages: *pushed
   - name: tcp-check
     period: 20s
     with: &tcp ephemeral=false serviceType=false healthy=false clientId={ip}:11#false healthChecker={"type":"TCP"}
