@@ -2,6 +2,7 @@ package chaos
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
@@ -29,6 +30,23 @@ func TestTheAnnouncedTimeIncludesTheStartsOfNodes(t *testing.T) {
 	}
 }
 
+func TestOnlyCostlyClustersStartInTurn(t *testing.T) {
+	for isCostly, expected := range map[bool]time.Duration{false: 0, true: time.Second + longestTurn} {
+		synctest.Test(t, func(t *testing.T) {
+			p := newPool(Options{Supply: &Supply{Parallel: 3, Reuses: isCostly}})
+			began := time.Now()
+
+			time.AfterFunc(time.Second, p.takeTurn(t.Context()))
+			p.takeTurn(t.Context()) // its node never comes back
+			p.takeTurn(t.Context())
+
+			if waited := time.Since(began); waited != expected {
+				t.Errorf("expected the third cluster to wait for %s, found %s", expected, waited)
+			}
+		})
+	}
+}
+
 func TestASlowStartAllowsASlowRestart(t *testing.T) {
 	for start, limit := range map[time.Duration]time.Duration{0: 0, time.Second: 0, 42 * time.Second: 7 * time.Minute} {
 		s := Supply{nodeStart: start}
@@ -51,7 +69,7 @@ func TestHowManyClustersFit(t *testing.T) {
 		{cost: cheap, cores: 2, gibibytes: 16, parallel: 10},
 		{cost: cheap, cores: 2, gibibytes: 1, parallel: 3},
 		{cost: java, cores: 1, gibibytes: 16, parallel: 1, isCostly: true},
-		{cost: java, cores: 2, gibibytes: 16, parallel: 2, isCostly: true},
+		{cost: java, cores: 2, gibibytes: 16, parallel: 3, isCostly: true},
 		{cost: slowJava, cores: 2, gibibytes: 16, parallel: 1, isCostly: true},
 		{cost: java, cores: 32, gibibytes: 16, parallel: 3, isCostly: true},
 		{cores: 32, gibibytes: 16, parallel: 1, isCostly: true},

@@ -147,8 +147,11 @@ func (o Options) timeOfStarts(plan reports.Plan) (_ time.Duration, isKnown bool)
 	}
 
 	const dataTime = 15 * time.Second // to write the data of a scenario, and to remove it
-	total := time.Duration(starts)*o.Supply.nodeStart + time.Duration(len(plan.Timelines))*dataTime
-	return total / time.Duration(clusters), true
+	forData := time.Duration(len(plan.Timelines)) * dataTime / time.Duration(clusters)
+
+	const coresPerTurn = 2
+	forStarts := time.Duration(starts) * o.Supply.nodeStart / time.Duration(min(clusters, coresPerTurn*o.Supply.turns()))
+	return forData + forStarts, true
 }
 
 // announce says how long the run will take, and what it leaves on servers that stay. An upgrade has an announcement of its own.

@@ -60,13 +60,24 @@ func (r *runner) run(ctx context.Context) error {
 		return r.runUpgrade(ctx)
 	}
 	return r.WithWorkload(ctx, r.leaves1x(), func(*workload.Workload) error {
-		if err := r.steps(ctx, r.scenario.Steps); err != nil || ctx.Err() != nil {
+		if err := r.stepsInTurn(ctx); err != nil || ctx.Err() != nil {
 			return err
 		}
 		r.workload.Resume()
 		r.AwaitRecovery(ctx)
 		return nil
 	})
+}
+
+// stepsInTurn waits before the first fault, so that the steps keep their times.
+func (r *runner) stepsInTurn(ctx context.Context) error {
+	faults, length, _ := scenario.Plan(r.scenario.Steps, r.size()) // a planned scenario has no error
+	startsNodes := slices.ContainsFunc(faults, func(f cluster.Fault) bool { return f.Kind.EndsNodes() })
+	if startsNodes && length < longestTurn {
+		endTurn := r.clusters.takeTurn(ctx)
+		defer endTurn()
+	}
+	return r.steps(ctx, r.scenario.Steps)
 }
 
 // WithWorkload calls faults while the clients run, and removes their data afterwards.

@@ -2,13 +2,13 @@ package chaos
 
 import (
 	"context"
+	"os"
 	"runtime"
 	"sync"
 	"time"
 
-	"github.com/prometheus/procfs"
-
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/launch"
 )
 
 // Supply starts clusters like Options.Cluster, so that a failure does not spoil later scenarios.
@@ -26,7 +26,7 @@ type Supply struct {
 	nodeStart time.Duration
 }
 
-// A node is costly above these figures. At its start, a node of Nacos takes more than 20 s of processor time and 300 MiB.
+// A node is costly above these figures. At its start, a node of Nacos takes more than 10 s of processor time and 300 MiB.
 const (
 	cheapStart  = 5 * time.Second
 	cheapMemory = 200 << 20
@@ -42,7 +42,9 @@ func (s *Supply) Fit(ctx context.Context, c cluster.Cluster) {
 			total.Memory += u.Memory
 		}
 	}
-	s.Parallel, s.Reuses = fit(total, len(c.Nodes()), runtime.GOMAXPROCS(0), freeMemory())
+
+	free, _ := launch.FreeMemory(os.DirFS("/"), total.Memory) // 0 allows one cluster
+	s.Parallel, s.Reuses = fit(total, len(c.Nodes()), runtime.GOMAXPROCS(0), free)
 	s.nodeStart = total.CPU / time.Duration(len(c.Nodes()))
 
 	// Without a network and a data directory of their own, the nodes of two clusters could share ports or files.
@@ -80,28 +82,20 @@ func cheapClusters(nodes, cores int) int {
 	return max(cores*nodesPerCore/max(nodes, 3), 1) // the clients cost as much for fewer nodes
 }
 
-// costlyClusters leaves half of the processors for starts: three running nodes of Nacos with their clients need half a core. A cluster
-// gets more cores if its start, which has taken the given processor time, could otherwise outlast the time that nodes may take.
+// costlyClusters leaves a quarter of the processors for starts, which take turns: three running nodes of Nacos with their clients need
+// half a core. A cluster gets more cores on a slow machine, which shows in the processor time that its start has taken.
 func costlyClusters(nodes, cores int, start time.Duration) int {
-	const nodesPerCore, startPerCore = 3, 150 * time.Second
+	const nodesPerTwoCores, startPerCore = 9, 150 * time.Second
 
-	coresForRunning := float64(nodes) / nodesPerCore
-	coresForStart := start.Seconds() / startPerCore.Seconds()
-	return int(float64(cores) / max(coresForRunning, coresForStart, 1))
+	byNodes := cores * nodesPerTwoCores / (2 * max(nodes, 3)) // the clients cost as much for fewer nodes
+	byStart := time.Duration(cores) * startPerCore / max(start, time.Second)
+	return min(byNodes, int(byStart))
 }
 
-// freeMemory returns 0 if the system does not say.
-func freeMemory() int64 {
-	fs, err := procfs.NewDefaultFS()
-	if err != nil {
-		return 0
-	}
-
-	info, err := fs.Meminfo()
-	if err != nil || info.MemAvailableBytes == nil {
-		return 0
-	}
-	return int64(*info.MemAvailableBytes)
+// turns returns how many costly clusters may start nodes at the same time.
+func (s *Supply) turns() int {
+	const clustersPerTurn = 3
+	return (max(s.Parallel, 1) + clustersPerTurn - 1) / clustersPerTurn
 }
 
 // lease is a cluster that one scenario uses at a time.
@@ -114,6 +108,8 @@ type lease struct {
 // pool has the clusters that no scenario uses at the moment.
 type pool struct {
 	supply Supply
+	// starting has an element for each costly cluster that is starting nodes. It is nil for cheap clusters.
+	starting chan struct{}
 
 	mu   sync.Mutex
 	idle []lease
@@ -128,10 +124,36 @@ func newPool(o Options) *pool {
 		}}}
 	case o.Supply == nil:
 		return &pool{idle: []lease{{Cluster: o.Cluster}}}
-	case o.Supply.RemoveFirst == nil:
-		return &pool{supply: *o.Supply}
 	}
-	return &pool{supply: *o.Supply, idle: []lease{{Cluster: o.Cluster, remove: o.Supply.RemoveFirst}}}
+
+	p := &pool{supply: *o.Supply}
+	if o.Supply.RemoveFirst != nil {
+		p.idle = []lease{{Cluster: o.Cluster, remove: o.Supply.RemoveFirst}}
+	}
+	if o.Supply.Reuses {
+		p.starting = make(chan struct{}, o.Supply.turns())
+	}
+	return p
+}
+
+// longestTurn keeps a long fault, or a node that does not come back, from delaying other clusters.
+const longestTurn = 90 * time.Second
+
+// takeTurn waits until a cluster may start nodes. Many starts at once would make the running clusters late.
+func (p *pool) takeTurn(ctx context.Context) (end func()) {
+	if p.starting == nil {
+		return func() {}
+	}
+
+	select {
+	case p.starting <- struct{}{}:
+	case <-ctx.Done():
+		return func() {}
+	}
+
+	end = sync.OnceFunc(func() { <-p.starting })
+	time.AfterFunc(longestTurn, end)
+	return end
 }
 
 func (p *pool) canReplace() bool { return p.supply.Start != nil }
@@ -149,6 +171,9 @@ func (p *pool) take(ctx context.Context, name string) (l lease, err error) {
 		return l, nil
 	}
 	p.mu.Unlock()
+
+	endTurn := p.takeTurn(ctx)
+	defer endTurn()
 
 	l.Cluster, l.remove, err = p.supply.Start(ctx, name)
 	return l, err
