@@ -40,9 +40,9 @@ func ExitCodes() []int { return sortedKeys(exitMeanings) }
 func ExitMeaning(code int) string { return exitMeanings[code] }
 
 var exitMeanings = map[int]string{
-	ExitExpected:     "all as expected, and at least one check ran",
-	ExitFailed:       "a check failed that was not expected to fail, or the clean-up failed",
-	ExitInconclusive: "nothing failed unexpectedly, but some checks could not be decided",
+	ExitExpected:     "no check failed, apart from known failures, and at least one check ran",
+	ExitFailed:       "a check failed that is no known failure, or the clean-up failed",
+	ExitInconclusive: "there is no new failure, but some checks could not be decided",
 	ExitStale:        "a known failure is gone, or matches no check",
 	ExitUsage:        "wrong usage, or no check could run",
 	ExitTarget:       "the server cannot be reached, or stopped responding",

@@ -77,7 +77,7 @@ func (f *Flags) Register(c *cobra.Command) {
 	help.AddFlags(c, "Results", func(flags *pflag.FlagSet) {
 		f.ResultFlags.Register(flags)
 		if c.Name() == "run" {
-			flags.StringVar(&f.baseline, "baseline", "", "`directory` of an earlier chaos run, whose failures count as known")
+			flags.StringVar(&f.baseline, "baseline", "", "`directory` of an earlier chaos run, whose failures count as known failures")
 		}
 	})
 }

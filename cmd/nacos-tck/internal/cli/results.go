@@ -118,7 +118,7 @@ func (f *ResultFlags) NextSteps(run *reports.Run) []string {
 	case run.Cleanup.Failed() && len(run.Problems()) == 0: // expectations cannot accept that
 	case run.Exit == reports.ExitFailed && run.Baseline != nil: // the list of changes has the advice
 	case run.Exit == reports.ExitFailed && f.expectations == "":
-		steps = append(steps, "To accept these failures and find only new ones: add --write-expectations known.yaml, and later --expectations known.yaml")
+		steps = append(steps, "To save these as known failures, and find only new ones: add --write-expectations known.yaml, and later --expectations known.yaml")
 	case run.Exit == reports.ExitFailed || run.Exit == reports.ExitStale:
 		steps = append(steps, fmt.Sprintf("To bring the expectations up to date: add --write-expectations %s", plaintext.ShellWord(f.expectations)))
 	}

@@ -78,7 +78,7 @@ func footer(c *cobra.Command) string {
 }
 
 // ExitCodes is the last paragraph in the description of a command that runs checks.
-const ExitCodes = "Exit codes: 0 if all is as expected, 1 if a check failed. For the others, see: nacos-tck help verdicts"
+const ExitCodes = "Exit codes: 0 if the run passed, 1 if a check failed. For the others, see: nacos-tck help verdicts"
 
 // VerdictsTopic returns the page "help verdicts".
 func VerdictsTopic() *cobra.Command {

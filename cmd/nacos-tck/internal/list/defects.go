@@ -73,7 +73,7 @@ func Defects(o Options, out io.Writer) error {
 		case len(d.Fails) > 0:
 			fmt.Fprintf(out, "  Fails: %s\n\n", d.Command)
 		case d.Command != "":
-			fmt.Fprintf(out, "  Accepted by its requirement: %s\n\n", d.Command)
+			fmt.Fprintf(out, "  Allowed by its requirement: %s\n\n", d.Command)
 		default:
 			fmt.Fprintf(out, "  Not shown by any check: %s\n\n", d.Untested)
 		}
