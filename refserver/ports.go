@@ -9,7 +9,7 @@ import (
 	"net/netip"
 	"strconv"
 
-	"github.com/nacos-tck/nacos-tck/internal/freeport"
+	"github.com/nacos-tck/nacos-tck/internal/session/freeport"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/probe"
 	"github.com/nacos-tck/nacos-tck/wire"
 )

@@ -4,7 +4,7 @@ import (
 	"net/netip"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/freeport"
+	"github.com/nacos-tck/nacos-tck/internal/session/freeport"
 )
 
 const (

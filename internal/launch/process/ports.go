@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"sync"
 
-	"github.com/nacos-tck/nacos-tck/internal/freeport"
+	"github.com/nacos-tck/nacos-tck/internal/session/freeport"
 )
 
 // recent has the last reservations of FreePorts, whose callers do not say when a server has ended.

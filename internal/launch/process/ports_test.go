@@ -3,7 +3,7 @@ package process
 import (
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/internal/freeport"
+	"github.com/nacos-tck/nacos-tck/internal/session/freeport"
 )
 
 func TestServersThatStartTogetherShareNoPort(t *testing.T) {

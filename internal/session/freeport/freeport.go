@@ -12,6 +12,7 @@ import (
 	"sync"
 	"syscall"
 
+	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
@@ -83,7 +84,7 @@ func (r *Reservation) add(port int) (isReserved bool) {
 	// Like a port, an abstract socket belongs to a network namespace, and ends with its process.
 	socket, err := net.ListenPacket("unixgram", "@nacos-tck/port/"+strconv.Itoa(port))
 	if err != nil {
-		return !errors.Is(err, syscall.EADDRINUSE) // a sandbox may forbid such sockets
+		return !neterror.Is(err, syscall.EADDRINUSE) // a sandbox may forbid such sockets
 	}
 	r.releases = append(r.releases, func() { socket.Close() })
 	return true
