@@ -41,10 +41,13 @@ BROWSER := -tags browser -run InBrowser$$ ./reports ./refserver
 VIRTUAL := ./bench ./chaos ./clients/internal/selftest ./conformance/selftest ./conformance/specs ./conformance/suites/... \
 	./conformance/internal/sweep ./internal/test/compat/... ./internal/test/matrix/... ./refserver/internal/replay
 # These start no goroutines.
-SEQUENTIAL := ./bench/compare ./bench/history ./bench/merge ./bench/report ./bench/result ./bench/scenario ./chaos/invariant \
-	./chaos/scenario ./conformance/match ./conformance/requirements ./docs \
-	./internal/test/architecture ./internal/launch/archive ./cmd/nacos-tck/internal/bench/benchdiff ./internal/mutants ./internal/spring ./internal/yamlfile \
-	./doctor/internal/app/... ./internal/redact ./internal/upgrade/runbook ./refserver/behaviour/...
+SEQUENTIAL := ./bench/audit ./bench/compare ./bench/history ./bench/internal/threshold ./bench/merge ./bench/plan ./bench/report \
+	./bench/result ./bench/scenario ./chaos/history ./chaos/invariant ./chaos/scenario ./chaos/timeline ./clients/adapters/results \
+	./cmd/nacos-tck/internal/bench/benchdiff ./conformance/internal/explore/view ./conformance/match ./conformance/requirements ./docs \
+	./doctor/internal/app/... ./doctor/internal/libraries ./doctor/internal/model ./internal/checkid ./internal/javahash \
+	./internal/launch/archive ./internal/mutants ./internal/redact ./internal/release ./internal/spring ./internal/suggest \
+	./internal/test/architecture ./internal/upgrade/plan ./internal/upgrade/runbook ./internal/yamlfile ./refserver/behaviour/... \
+	./refserver/internal/httpapi/jackson ./refserver/internal/java ./refserver/internal/paramcheck ./refserver/internal/table ./wire/api
 # The official Go client replaces its connection without a lock.
 RACY := ./fixtures/nacossdk
 PLAIN := $(VIRTUAL) $(SEQUENTIAL) $(RACY)
