@@ -94,6 +94,11 @@ func (a Attempt) Shows(route, kind string) bool {
 	return slices.ContainsFunc(a.answers(), func(answer Answer) bool { return answer.Route == route && answer.errorKind() == kind })
 }
 
+// IsComplete reports whether the set-up has worked, and each request has got an answer.
+func (a Attempt) IsComplete() bool {
+	return !a.IsBlocked && !slices.ContainsFunc(a.answers(), func(answer Answer) bool { return answer.Outcome == compare.Unanswered })
+}
+
 // NewErrors returns a difference for each route that has failed repeatedly in a run, at places where it has not failed in the baseline.
 // The errors of the checks in leftOut are neither new nor gone.
 func (f *File) NewErrors(found []Error, tool reports.Tool, leftOut map[string]bool) (all []reports.Difference) {

@@ -91,9 +91,14 @@ func (col *collector) errors(cases []*testCase) (all []baseline.Error) {
 
 	for _, r := range col.run.failedRequests {
 		attempts := col.attempts[r.testCase]
-		others := slices.DeleteFunc(slices.Clone(attempts), func(a attemptResult) bool { return a.whole.Shows(r.routeID, r.kind) })
-		if len(others) > 0 {
-			add(r.testCase, r.place, r.route, r.kind, len(others) < len(attempts))
+		showsError := func(a attemptResult) bool { return a.whole.Shows(r.routeID, r.kind) }
+		// An attempt whose set-up has failed, or which lacks an answer, does not show that the request can work.
+		hasWorked := func(a attemptResult) bool { return a.whole.IsComplete() && !showsError(a) }
+
+		isShown := slices.ContainsFunc(attempts, showsError)
+		isUsual := isShown && !slices.ContainsFunc(attempts, hasWorked)
+		if len(attempts) > 0 && !isUsual {
+			add(r.testCase, r.place, r.route, r.kind, isShown)
 		}
 	}
 
