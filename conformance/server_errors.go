@@ -103,15 +103,18 @@ func checksForErrors(log *reports.Log) map[string]string {
 // errorsOfScenario counts the errors of a step in a row once, because a scenario reads until a state has passed.
 func errorsOfScenario(scenario, check string, exchanges []recordedExchange) (all []baseline.Error) {
 	type step struct{ recording, name, route string }
-	lastErrors := map[step]string{}
+	lastErrors := map[step]baseline.Error{}
 
 	for _, x := range exchanges {
 		at := step{x.event.Timeline, x.event.Name, x.route()}
-		kind := x.errorKind()
-		if kind != "" && kind != lastErrors[at] && !slices.ContainsFunc(exchanges, x.racesWith) {
-			all = append(all, baseline.Error{Route: at.route, Kind: kind, Place: scenario + ", step " + at.name, Check: check})
+		found := baseline.Error{
+			Route: at.route, Kind: x.errorKind(), Place: scenario + ", step " + at.name, Check: check,
+			IsSlow: x.event.Received-x.event.Sent > baseline.SlowError,
 		}
-		lastErrors[at] = kind
+		if found.Kind != "" && found != lastErrors[at] && !slices.ContainsFunc(exchanges, x.racesWith) {
+			all = append(all, found)
+		}
+		lastErrors[at] = found
 	}
 	return all
 }
@@ -146,10 +149,7 @@ func (x recordedExchange) route() string {
 }
 
 func (x recordedExchange) errorKind() string {
-	switch {
-	case x.event.Received-x.event.Sent > baseline.SlowError:
-		return ""
-	case x.Code == "Internal" || x.Code == "Unknown": // a closed connection has other statuses of gRPC
+	if x.Code == "Internal" || x.Code == "Unknown" { // a closed connection has other statuses of gRPC
 		return baseline.NoAnswer
 	}
 	return baseline.ServerError(api.Answer{Status: x.Status, Type: x.ResponseType, Body: x.Body})

@@ -3,6 +3,7 @@ package conformance
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -40,5 +41,18 @@ func TestWhichErrorsCountBesideAKnownFailure(t *testing.T) {
 		if found := b.compareErrors(test.now).Differences; len(found) != test.differences {
 			t.Errorf("%s: expected %d differences, found %v", name, test.differences, found)
 		}
+	}
+}
+
+func TestAnErrorThatWasSlowInTheBaselineIsNotNew(t *testing.T) {
+	before := logWithErrors(reports.Fail, "abc")
+	for i := range before.Events {
+		before.Events[i].Received = 4 * time.Second
+	}
+
+	b := NewBaseline()
+	b.complete(before)
+	if found := b.compareErrors(logWithErrors(reports.Fail, "abc")).Differences; len(found) > 0 {
+		t.Errorf("expected no difference, found %v", found)
 	}
 }

@@ -35,6 +35,8 @@ type Error struct {
 	Check string `json:"check"`
 	// IsIntermittent is true if the same request has worked in another attempt.
 	IsIntermittent bool `json:"intermittent,omitempty"`
+	// IsSlow is true after SlowError. Such an error is neither new nor gone, but a quick error at its place is then not new either.
+	IsSlow bool `json:"slow,omitempty"`
 	// IsNewPlace is true if no baseline of the run has answers for the place.
 	IsNewPlace bool `json:"newPlace,omitempty"`
 }
@@ -108,7 +110,7 @@ func (f *File) NewErrors(found []Error, tool reports.Tool, leftOut map[string]bo
 	isKnowable := func(e Error) bool {
 		verdict := f.Verdicts[e.Check]
 		hasSameRequests := f.Errors != nil && f.Tool.Version == tool.Version && (verdict == reports.Pass || verdict == reports.Fail)
-		return !e.IsNewPlace && !leftOut[e.Check] && (e.IsIntermittent || hasSameRequests)
+		return !e.IsSlow && !e.IsNewPlace && !leftOut[e.Check] && (e.IsIntermittent || hasSameRequests)
 	}
 
 	before, now := byCause(f.Errors), byCause(found)
@@ -116,7 +118,7 @@ func (f *File) NewErrors(found []Error, tool reports.Tool, leftOut map[string]bo
 		added := slices.DeleteFunc(without(now[cause], before[cause]), func(e Error) bool { return !isKnowable(e) })
 
 		// Errors of the baseline that have not come again show that the route fails by chance, at other places in each run.
-		gone := slices.DeleteFunc(without(before[cause], now[cause]), func(e Error) bool { return leftOut[e.Check] })
+		gone := slices.DeleteFunc(without(before[cause], now[cause]), func(e Error) bool { return e.IsSlow || leftOut[e.Check] })
 		if len(added) >= fewestErrors*(1+len(gone)) {
 			all = append(all, differenceOf(added))
 		}

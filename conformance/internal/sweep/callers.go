@@ -93,9 +93,11 @@ func (a *attempt) logIn(ctx context.Context) {
 		if !who.hasAccount || a.observed.Blocked != "" {
 			continue
 		}
-		token := a.send(ctx, login, description.Variables{"username": "tck-" + who.name + "-{id}"}).Grant().AccessToken
+		with := description.Variables{"username": "tck-" + who.name + "-{id}"}
+		answer := a.send(ctx, login, with)
+		token := answer.Grant().AccessToken
 		if token == "" {
-			a.observed = observation{Blocked: login.String(), Answer: view{Outcome: refused}}
+			a.block(step{route: login, with: with}, answer, refused)
 		}
 		a.tokens[who.name] = client.Token(token)
 	}

@@ -22,6 +22,7 @@ type attemptResult struct {
 }
 
 func (r attemptResult) isAsExpected() bool { return !r.differs }
+func (r attemptResult) isIncomplete() bool { return !r.whole.IsComplete() }
 func (r attemptResult) hasError() bool     { return r.whole.HasError() }
 
 func wholeAnswers(attempts []attemptResult) (all []baseline.Attempt) {
@@ -59,11 +60,9 @@ func decideDifference(file *baseline.File, old baseline.Case, attempts []attempt
 		return decision{missing: 1}
 	}
 
-	// A change must show in all attempts, so a passing error would hide it.
-	proof := slices.DeleteFunc(slices.Clone(attempts), attemptResult.hasError)
-	if len(proof) == 0 {
-		proof = attempts
-	}
+	// A change must show in all attempts, so one failed set-up or one passing error would hide it.
+	proof := withoutSome(attempts, attemptResult.isIncomplete)
+	proof = withoutSome(proof, attemptResult.hasError)
 	changes := file.Changes(old, wholeAnswers(proof))
 
 	// Random names can change an order, and a server may choose between two answers, as between two instances with one address.
@@ -75,6 +74,15 @@ func decideDifference(file *baseline.File, old baseline.Case, attempts []attempt
 	return decision{changes: changes, proof: proof, answers: lastAnswers(file, proof)}
 }
 
+// withoutSome removes the attempts that have a fault, unless all attempts have it.
+func withoutSome(attempts []attemptResult, hasFault func(attemptResult) bool) []attemptResult {
+	rest := slices.DeleteFunc(slices.Clone(attempts), hasFault)
+	if len(rest) == 0 {
+		return attempts
+	}
+	return rest
+}
+
 // decideAnswers decides whether the answers to a case without a baseline are confirmed. For a costly case, one attempt can be enough.
 func decideAnswers(file *baseline.File, attempts []attemptResult, isCostly bool) decision {
 	if len(attempts) == 0 {
@@ -83,10 +91,13 @@ func decideAnswers(file *baseline.File, attempts []attemptResult, isCostly bool)
 
 	answers := lastAnswers(file, attempts)
 	last := attempts[len(attempts)-1]
-	mayBeEarly := !last.waitsLong && (last.differs || last.showsNoEffect)
+	isInDoubt := last.differs || last.isIncomplete() // one stall of the server can meet both first attempts
+	mayBeEarly := !last.waitsLong && (isInDoubt || last.showsNoEffect)
 
 	switch {
-	case isCostly && (!last.differs || last.waitsLong):
+	case len(answers) > 1 && answers[0].IsComplete() != answers[1].IsComplete(): // a timeout does not show that the answers vary
+		return decision{missing: 1}
+	case isCostly && (!isInDoubt || last.waitsLong):
 	case len(attempts) == 1:
 		return decision{missing: 1}
 	case last.waitsLong && attempts[len(attempts)-2].waitsLong: // what these attempts disagree on varies

@@ -28,6 +28,7 @@ func ErrorsIn(events []reports.Event) []baseline.Error {
 type failedRequest struct {
 	testCase                    *testCase
 	place, route, routeID, kind string
+	isSlow                      bool
 }
 
 // noteError notes the error in the answer to a step, if it has one. The connection is nil over HTTP.
@@ -50,18 +51,22 @@ func (a *attempt) noteCleanupError(r wire.HTTPRequest, x wire.HTTPExchange) {
 
 // noteRequest keeps a request whose kind is not empty. Errors of a route in a row count once, because an attempt retries.
 func (a *attempt) noteRequest(r failedRequest, took time.Duration) {
-	if a.errorsOf == nil || a.isRacing || !a.keepsAnswers() || took > baseline.SlowError {
+	if a.errorsOf == nil || a.isRacing || !a.keepsAnswers() {
 		return
 	}
 
 	a.failedMu.Lock()
 	defer a.failedMu.Unlock()
+
+	r.isSlow = took > baseline.SlowError
 	if r.kind != "" && r.kind != a.lastErrors[r.route] {
 		r.testCase = a.errorsOf
 		r.place = a.place
 		a.failedRequests = append(a.failedRequests, r)
 	}
-	a.lastErrors[r.route] = r.kind
+	if !r.isSlow { // a slow error must not hide the quick error after it
+		a.lastErrors[r.route] = r.kind
+	}
 }
 
 func isClosed(conn *session.Conn) bool {
@@ -79,12 +84,13 @@ func isClosed(conn *session.Conn) bool {
 
 // errors returns the errors of all attempts. It leaves out the errors that are the usual answers of their cases.
 func (col *collector) errors(cases []*testCase) (all []baseline.Error) {
-	add := func(c *testCase, place, route, kind string, isIntermittent bool) {
+	add := func(r failedRequest, isIntermittent bool) {
+		c := r.testCase
 		if c.isHarmful && !c.route.ChangesServer { // such cases spoil each other by chance
 			return
 		}
 		all = append(all, baseline.Error{
-			Route: route, Kind: kind, Place: place, Check: c.check(),
+			Route: r.route, Kind: r.kind, Place: r.place, Check: c.check(), IsSlow: r.isSlow,
 			IsIntermittent: isIntermittent, IsNewPlace: c.hasWholeAnswers() && !col.isCompared(c),
 		})
 	}
@@ -98,13 +104,13 @@ func (col *collector) errors(cases []*testCase) (all []baseline.Error) {
 		isShown := slices.ContainsFunc(attempts, showsError)
 		isUsual := isShown && !slices.ContainsFunc(attempts, hasWorked)
 		if len(attempts) > 0 && !isUsual {
-			add(r.testCase, r.place, r.route, r.kind, isShown)
+			add(r, isShown)
 		}
 	}
 
 	for _, c := range cases {
 		if c.hasWholeAnswers() && c.class != byCaller && hasLostWrite(col.attempts[c], col.isCompared(c)) {
-			add(c, c.id(), c.route.String(), baseline.LostWrite, true)
+			add(failedRequest{testCase: c, place: c.id(), route: c.route.String(), kind: baseline.LostWrite}, true)
 		}
 	}
 	return all
@@ -115,7 +121,7 @@ func (col *collector) errors(cases []*testCase) (all []baseline.Error) {
 func (col *collector) besideErrors(cases []*testCase) []*testCase {
 	hasError := map[string]bool{} // by check
 	for _, e := range col.errors(cases) {
-		hasError[e.Check] = hasError[e.Check] || e.IsIntermittent
+		hasError[e.Check] = hasError[e.Check] || (e.IsIntermittent && !e.IsSlow)
 	}
 
 	return slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool {

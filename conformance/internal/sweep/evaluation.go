@@ -118,7 +118,8 @@ func (e *evaluation) add(c *testCase, attempts []recordedAttempt, recorded []obs
 	switch {
 	case last.data.HasBaseline: // the comparison with the baseline has repeated the case, and says whether it is decided
 		e.decided++
-		if c.fails(d) && ((last.data.IsCompared && !last.data.IsSlow) || isConfirmed) {
+		isAsInBaseline := last.data.IsCompared && !last.data.HasChanged && !last.data.IsSlow
+		if c.fails(d) && (isAsInBaseline || isConfirmed) {
 			e.known = firstOf(e.known, last.finding(c, d))
 		}
 	case !c.fails(d):

@@ -3,6 +3,7 @@ package sweep
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -30,6 +31,8 @@ const (
 	messages     = "messages"   // the last push or notification about each subject
 	pingState    = "ping-state" // whether the connection with the pings is open
 )
+
+var errNoAddress = errors.New("the target has no address that the server can reach")
 
 // clientActions are what the client of a twin does besides sending requests.
 var clientActions = map[string]func(*oldClients, twin) error{
@@ -212,6 +215,10 @@ func (c *oldClients) choosePorts() error {
 // listenOnAnyPort avoids the ports that the system gives to other programs, because the port must stay free while it is closed.
 func (c *oldClients) listenOnAnyPort() (l net.Listener, err error) {
 	const first, count, tries = 30000, 2700, 10
+	if c.attempt.target.Listen == nil {
+		return nil, errNoAddress
+	}
+
 	host := netip.MustParseAddr(c.attempt.variables["address"])
 
 	for range tries {

@@ -50,7 +50,8 @@ func (g oldGroup) keep(answers *baseline.File) {
 func (g oldGroup) compareStage(file *baseline.File, stage int, result *reports.BaselineComparison) {
 	steps := g.item.checksum()
 	byCopy := make([][]reports.Difference, len(g.copies))
-	var unlike, unlikeWatched int
+	hasDoubt := slices.ContainsFunc(g.copies, func(c *oldCopy) bool { return c.stages[stage].doubt != "" })
+	var unlike, undecided int
 
 	for i, read := range g.reads() {
 		id := g.caseID(stage, i)
@@ -60,13 +61,14 @@ func (g oldGroup) compareStage(file *baseline.File, stage int, result *reports.B
 			continue
 		}
 
-		isAlike := false
+		var isAlike, hasChanges bool
 		for n, c := range g.copies {
 			timeline := c.stages[stage].timelines[i]
 			changes := file.ChangesOverTime(old, timeline)
 			lacksEnd := read.isWatched() && !timeline.Reaches(g.item.Stages[stage].Lasts-longestSilence)
 			isAlike = isAlike || (len(changes) == 0 && !lacksEnd && file.EndsAlike(old, timeline))
 			if c.stages[stage].doubt == "" {
+				hasChanges = hasChanges || len(changes) > 0
 				byCopy[n] = append(byCopy[n], c.differences(id, stage, read, changes)...)
 			}
 		}
@@ -74,8 +76,8 @@ func (g oldGroup) compareStage(file *baseline.File, stage int, result *reports.B
 		switch {
 		case isAlike:
 			result.Compared++
-		case read.isWatched():
-			unlikeWatched++
+		case read.isWatched() || (hasChanges && hasDoubt): // a copy with a doubt cannot confirm the change
+			undecided++
 		default:
 			unlike++
 		}
@@ -84,9 +86,9 @@ func (g oldGroup) compareStage(file *baseline.File, stage int, result *reports.B
 	confirmed := withCommonCause(byCopy)
 	result.Differences = append(result.Differences, confirmed...)
 	if len(confirmed) > 0 {
-		result.Compared += unlike + unlikeWatched
+		result.Compared += unlike + undecided
 	} else {
-		result.Undecided += unlikeWatched // the other reads are too rare to doubt a check, and count as not compared
+		result.Undecided += undecided // the other reads are too rare to doubt a check, and count as not compared
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -193,4 +194,22 @@ func TestOldDataAsksOnlyForTheIDsOfUpdatedConfigurations(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestAChangeThatOnlyOneCopyCanShowIsUndecided(t *testing.T) {
+	const check = "naming.sweep.old-data.disabled-instance"
+	old, _ := agingServer{line: "2.5"}.run(t, check, nil)
+
+	var hasStalled atomic.Bool
+	change := func(route string, _ time.Duration, answer *response) {
+		switch {
+		case route == "update-service" && !hasStalled.Swap(true):
+			*answer = failed(io.EOF)
+		case route == "list-instances":
+			answer.Body = strings.Replace(answer.Body, `"cacheMillis":`, `"cacheMillis":1`, 1)
+		}
+	}
+
+	_, result := agingServer{line: "2.5", change: change}.run(t, check, old)
+	NewWithT(t).Expect(result.Undecided).To(BeNumerically(">", 0))
 }

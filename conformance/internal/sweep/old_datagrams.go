@@ -13,10 +13,13 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
-// subscribeOverUDP does what a client of Nacos 1.x does: it names a UDP port in a query, and repeats that query every 10 s.
+// subscribeOverUDP does what a client of Nacos 1.x does: it names a UDP port in a query, and repeats that query.
 func (c *oldClients) subscribeOverUDP(t twin) error {
-	const period = 10 * time.Second
+	const period = 3 * time.Second // Nacos 1.4 forgets a subscriber after 10 s
 	a := c.attempt
+	if a.target.ListenPacket == nil {
+		return errNoAddress
+	}
 
 	conn, err := a.target.ListenPacket(netip.AddrPortFrom(netip.MustParseAddr(a.variables["address"]), 0))
 	if err != nil {
