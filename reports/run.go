@@ -28,6 +28,8 @@ type Run struct {
 	CommandEnd  string      `json:"commandEnd,omitempty"`
 	Environment Environment `json:"environment"`
 	Start       time.Time   `json:"start"`
+	// Preparation is the part of the run's length that lies before Start. Only the event log stores it.
+	Preparation time.Duration `json:"-"`
 	// Seed is that of the random numbers of the run.
 	Seed uint64 `json:"seed"`
 	// Stop says why the recording is incomplete. It is absent from complete ones.

@@ -74,7 +74,8 @@ func (r *Run) title(show func(string) string) string {
 // occasion says what kind of run it was, and when: "Real upgrade, 2026-03-01 21:10:03 to 21:12:40 UTC."
 func (r *Run) occasion() string {
 	if r.Upgrade.Rehearsal { // the time of its replacement matches no log of the user
-		return "Rehearsal, " + describePeriod(r.Start, r.Start.Add(time.Duration(r.Summary.Seconds*float64(time.Second)))) + "."
+		began := r.Start.Add(-r.Preparation)
+		return "Rehearsal, " + describePeriod(began, began.Add(time.Duration(r.Summary.Seconds*float64(time.Second)))) + "."
 	}
 
 	return "Real upgrade, " + r.upgradeTime() + "."

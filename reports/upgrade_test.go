@@ -81,7 +81,8 @@ func TestAFailedRehearsalHasItsWholeTimeAndNoTimeLine(t *testing.T) {
 	run := upgradeRun("words")
 	run.Exit = reports.ExitFailed
 	run.Upgrade.Rehearsal = true
-	run.Start = run.Upgrade.Began
+	run.Preparation = time.Minute
+	run.Start = run.Upgrade.Began.Add(run.Preparation)
 	run.Summary.Seconds = 196
 
 	text := written(t, writeConsole, run)
