@@ -109,7 +109,7 @@ func errorsOfScenario(scenario, check string, exchanges []recordedExchange) (all
 		at := step{x.event.Timeline, x.event.Name, x.route()}
 		found := baseline.Error{
 			Route: at.route, Kind: x.errorKind(), Place: scenario + ", step " + at.name, Check: check,
-			IsSlow: x.event.Received-x.event.Sent > baseline.SlowError,
+			IsTimeout: baseline.MayBeTimeout(x.event.Received-x.event.Sent, x.Body),
 		}
 		if found.Kind != "" && found != lastErrors[at] && !slices.ContainsFunc(exchanges, x.racesWith) {
 			all = append(all, found)

@@ -56,3 +56,16 @@ func TestAnErrorThatWasSlowInTheBaselineIsNotNew(t *testing.T) {
 		t.Errorf("expected no difference, found %v", found)
 	}
 }
+
+func TestOneConflictOfLocksInDerbyIsNoChange(t *testing.T) {
+	now := logWithErrors(reports.Fail, "abc")
+	for i := range now.Events {
+		now.Events[i].Data = []byte(`{"method":"GET","status":500,"body":"caused: A lock could not be obtained within the time requested;"}`)
+	}
+
+	b := NewBaseline()
+	b.complete(logWithErrors(reports.Fail, ""))
+	if found := b.compareErrors(now).Differences; len(found) > 0 {
+		t.Errorf("expected no difference, found %v", found)
+	}
+}

@@ -22,8 +22,11 @@ const (
 	LostWrite = "lost write"
 )
 
-// SlowError is the time after which an error can be a timeout within an overloaded server, and so does not count.
-const SlowError = 3 * time.Second
+// MayBeTimeout reports whether an error can be a timeout within an overloaded server. Derby gives up a lock within a second when
+// several inserts need new row ids at once. Source: measured on 1.4.8 and 2.5.1.
+func MayBeTimeout(took time.Duration, body string) bool {
+	return took > 3*time.Second || strings.Contains(body, "A lock could not be obtained within the time requested")
+}
 
 // Error is one request that a server has failed.
 type Error struct {
@@ -35,8 +38,8 @@ type Error struct {
 	Check string `json:"check"`
 	// IsIntermittent is true if the same request has worked in another attempt.
 	IsIntermittent bool `json:"intermittent,omitempty"`
-	// IsSlow is true after SlowError. Such an error is neither new nor gone, but a quick error at its place is then not new either.
-	IsSlow bool `json:"slow,omitempty"`
+	// IsTimeout is the result of MayBeTimeout. Such an error is neither new nor gone, but an error at its place is then not new either.
+	IsTimeout bool `json:"timeout,omitempty"`
 	// IsNewPlace is true if no baseline of the run has answers for the place.
 	IsNewPlace bool `json:"newPlace,omitempty"`
 }
@@ -110,7 +113,7 @@ func (f *File) NewErrors(found []Error, tool reports.Tool, leftOut map[string]bo
 	isKnowable := func(e Error) bool {
 		verdict := f.Verdicts[e.Check]
 		hasSameRequests := f.Errors != nil && f.Tool.Version == tool.Version && (verdict == reports.Pass || verdict == reports.Fail)
-		return !e.IsSlow && !e.IsNewPlace && !leftOut[e.Check] && (e.IsIntermittent || hasSameRequests)
+		return !e.IsTimeout && !e.IsNewPlace && !leftOut[e.Check] && (e.IsIntermittent || hasSameRequests)
 	}
 
 	before, now := byCause(f.Errors), byCause(found)
@@ -118,7 +121,7 @@ func (f *File) NewErrors(found []Error, tool reports.Tool, leftOut map[string]bo
 		added := slices.DeleteFunc(without(now[cause], before[cause]), func(e Error) bool { return !isKnowable(e) })
 
 		// Errors of the baseline that have not come again show that the route fails by chance, at other places in each run.
-		gone := slices.DeleteFunc(without(before[cause], now[cause]), func(e Error) bool { return e.IsSlow || leftOut[e.Check] })
+		gone := slices.DeleteFunc(without(before[cause], now[cause]), func(e Error) bool { return e.IsTimeout || leftOut[e.Check] })
 		if len(added) >= fewestErrors*(1+len(gone)) {
 			all = append(all, differenceOf(added))
 		}

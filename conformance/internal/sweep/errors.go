@@ -28,7 +28,7 @@ func ErrorsIn(events []reports.Event) []baseline.Error {
 type failedRequest struct {
 	testCase                    *testCase
 	place, route, routeID, kind string
-	isSlow                      bool
+	isTimeout                   bool
 }
 
 // noteError notes the error in the answer to a step, if it has one. The connection is nil over HTTP.
@@ -37,7 +37,7 @@ func (a *attempt) noteError(r *description.Route, conn *session.Conn, answer api
 	if answer.IsMissing() && !isClosed(conn) { // a busy Nacos closes idle connections
 		kind = baseline.NoAnswer
 	}
-	a.noteRequest(failedRequest{route: r.String(), routeID: r.ID(), kind: kind}, took)
+	a.noteRequest(failedRequest{route: r.String(), routeID: r.ID(), kind: kind, isTimeout: baseline.MayBeTimeout(took, answer.Body)})
 }
 
 // noteCleanupError is noteError for a request of the clean-up.
@@ -46,11 +46,13 @@ func (a *attempt) noteCleanupError(r wire.HTTPRequest, x wire.HTTPExchange) {
 		return
 	}
 
-	a.noteRequest(failedRequest{route: r.Method + " " + r.Path, kind: baseline.ServerError(api.HTTPAnswer(x))}, x.Received.Sub(x.Sent))
+	a.noteRequest(failedRequest{
+		route: r.Method + " " + r.Path, kind: baseline.ServerError(api.HTTPAnswer(x)), isTimeout: baseline.MayBeTimeout(x.Received.Sub(x.Sent), x.Body),
+	})
 }
 
 // noteRequest keeps a request whose kind is not empty. Errors of a route in a row count once, because an attempt retries.
-func (a *attempt) noteRequest(r failedRequest, took time.Duration) {
+func (a *attempt) noteRequest(r failedRequest) {
 	if a.errorsOf == nil || a.isRacing || !a.keepsAnswers() {
 		return
 	}
@@ -58,13 +60,12 @@ func (a *attempt) noteRequest(r failedRequest, took time.Duration) {
 	a.failedMu.Lock()
 	defer a.failedMu.Unlock()
 
-	r.isSlow = took > baseline.SlowError
 	if r.kind != "" && r.kind != a.lastErrors[r.route] {
 		r.testCase = a.errorsOf
 		r.place = a.place
 		a.failedRequests = append(a.failedRequests, r)
 	}
-	if !r.isSlow { // a slow error must not hide the quick error after it
+	if !r.isTimeout { // a timeout must not hide the error after it
 		a.lastErrors[r.route] = r.kind
 	}
 }
@@ -90,7 +91,7 @@ func (col *collector) errors(cases []*testCase) (all []baseline.Error) {
 			return
 		}
 		all = append(all, baseline.Error{
-			Route: r.route, Kind: r.kind, Place: r.place, Check: c.check(), IsSlow: r.isSlow,
+			Route: r.route, Kind: r.kind, Place: r.place, Check: c.check(), IsTimeout: r.isTimeout,
 			IsIntermittent: isIntermittent, IsNewPlace: c.hasWholeAnswers() && !col.isCompared(c),
 		})
 	}
@@ -121,7 +122,7 @@ func (col *collector) errors(cases []*testCase) (all []baseline.Error) {
 func (col *collector) besideErrors(cases []*testCase) []*testCase {
 	hasError := map[string]bool{} // by check
 	for _, e := range col.errors(cases) {
-		hasError[e.Check] = hasError[e.Check] || (e.IsIntermittent && !e.IsSlow)
+		hasError[e.Check] = hasError[e.Check] || (e.IsIntermittent && !e.IsTimeout)
 	}
 
 	return slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool {
