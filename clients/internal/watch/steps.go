@@ -85,7 +85,7 @@ var laterSteps = []*step{
 		instanceCheck: "redo.instances.outage",
 	},
 	{
-		name: "eviction", title: "The servers lose its instances, as in a restart", isFault: true, takes: 8 * time.Second,
+		name: "eviction", title: "The servers lose all instances, as in a restart", isFault: true, takes: 8 * time.Second,
 		obstacle: withoutHolding(noBeats, refserver.HTTP, trace.Instance),
 		inject:   onAllServers((*harness.Env).Evict),
 		hits:     []trace.ItemKind{trace.Instance}, checks: []string{"heartbeat.registers-again.http"},
