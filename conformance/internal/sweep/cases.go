@@ -98,6 +98,9 @@ func (c *testCase) requests() []step {
 func (c *testCase) steps() string {
 	sum := crc32.NewIEEE()
 	fmt.Fprint(sum, c.setup)
+	if c.phase() == blankRolesPhase { // in a baseline of 0.6.0, these answers depend on the cases beside them
+		fmt.Fprint(sum, "without blank roles")
+	}
 
 	for _, s := range c.requests() {
 		variables := c.subject.And(s.with)

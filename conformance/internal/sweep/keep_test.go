@@ -177,3 +177,25 @@ func TestNoOtherValueHidesWhatAnInputDoesInAState(t *testing.T) {
 		}
 	}
 }
+
+func TestCasesWithBlankAccountsComeInAFixedOrder(t *testing.T) {
+	var mu sync.Mutex
+	var operations []string
+	keep(t, nil, func(r description.Request, next transport) response {
+		key := "role"
+		if r.Route.Name == "create-user" {
+			key = "username"
+		}
+
+		if strings.HasPrefix(r.Route.Name, "create-") && r.FieldsIn("")[key] == " " {
+			mu.Lock()
+			operations = append(operations, r.Route.Name)
+			mu.Unlock()
+		}
+		return next(r)
+	}, "auth.sweep.harmful.create-role-v1", "auth.sweep.harmful.create-permission-v1", "auth.sweep.harmful.create-user-v1")
+
+	if expected := []string{"create-user", "create-permission", "create-role"}; !slices.Equal(slices.Compact(operations), expected) {
+		t.Errorf("expected the order %v, found %v", expected, operations)
+	}
+}

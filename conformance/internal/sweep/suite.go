@@ -257,9 +257,10 @@ func (r *run) record(ctx context.Context, cases []*testCase, rec *engine.Recorde
 
 	col := r.newCollector(record, func(_ *testCase, a *attempt) { a.writeCount(rec) })
 
-	// The cases that spoil lists begin only when all other answers are confirmed.
-	col.sendAll(ctx, slices.DeleteFunc(slices.Clone(cases), (*testCase).spoilsLists))
-	col.sendAll(ctx, slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool { return !c.spoilsLists() }))
+	for _, together := range inPhases(cases) {
+		col.sendAll(ctx, together)
+	}
+
 	rec.Fact(errorsEvent, col.errors(cases))
 	col.writeComparisons(cases, rec)
 	return nil
