@@ -4,6 +4,8 @@ import (
 	"errors"
 	"runtime"
 	"testing"
+
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 func acceptAny(int) error { return nil }
@@ -34,7 +36,7 @@ func TestReservationsShareNoPort(t *testing.T) {
 
 func TestAReservationHoldsForOtherProcesses(t *testing.T) {
 	if runtime.GOOS != "linux" {
-		t.Skip("only Linux has abstract sockets")
+		testenv.Missing(t, "the abstract sockets of Linux")
 	}
 
 	r := mustReserve(t)
