@@ -22,8 +22,8 @@ const (
 	LostWrite = "lost write"
 )
 
-// MayBeTimeout reports whether an error can be a timeout within an overloaded server. Derby gives up a lock within a second when
-// several inserts need new row ids at once. Source: measured on 1.4.8 and 2.5.1.
+// MayBeTimeout reports whether an error can be a timeout within an overloaded server. With Derby, simultaneous inserts can
+// fail with a lock timeout after only a second. Source: measured on 1.4.8 and 2.5.1.
 func MayBeTimeout(took time.Duration, body string) bool {
 	return took > 3*time.Second || strings.Contains(body, "A lock could not be obtained within the time requested")
 }
@@ -38,7 +38,7 @@ type Error struct {
 	Check string `json:"check"`
 	// IsIntermittent is true if the same request has worked in another attempt.
 	IsIntermittent bool `json:"intermittent,omitempty"`
-	// IsTimeout is the result of MayBeTimeout. Such an error is neither new nor gone, but an error at its place is then not new either.
+	// IsTimeout is the result of MayBeTimeout. A timeout never fails a run. In a baseline, it shows that its place can have errors.
 	IsTimeout bool `json:"timeout,omitempty"`
 	// IsNewPlace is true if no baseline of the run has answers for the place.
 	IsNewPlace bool `json:"newPlace,omitempty"`

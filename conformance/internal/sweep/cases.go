@@ -98,7 +98,7 @@ func (c *testCase) requests() []step {
 func (c *testCase) steps() string {
 	sum := crc32.NewIEEE()
 	fmt.Fprint(sum, c.setup)
-	if c.phase() == blankRolesPhase { // in a baseline of 0.6.0, these answers depend on the cases beside them
+	if c.phase() == blankRolesPhase { // 0.6.0 sent these cases in another order, so its answers must not be compared
 		fmt.Fprint(sum, "without blank roles")
 	}
 

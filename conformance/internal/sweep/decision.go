@@ -61,8 +61,8 @@ func decideDifference(file *baseline.File, old baseline.Case, attempts []attempt
 	}
 
 	// A change must show in all attempts, so one failed set-up or one passing error would hide it.
-	proof := withoutSome(attempts, attemptResult.isIncomplete)
-	proof = withoutSome(proof, attemptResult.hasError)
+	proof := withoutUnlessAll(attempts, attemptResult.isIncomplete)
+	proof = withoutUnlessAll(proof, attemptResult.hasError)
 	changes := file.Changes(old, wholeAnswers(proof))
 
 	// Random names can change an order, and a server may choose between two answers, as between two instances with one address.
@@ -74,8 +74,8 @@ func decideDifference(file *baseline.File, old baseline.Case, attempts []attempt
 	return decision{changes: changes, proof: proof, answers: lastAnswers(file, proof)}
 }
 
-// withoutSome removes the attempts that have a fault, unless all attempts have it.
-func withoutSome(attempts []attemptResult, hasFault func(attemptResult) bool) []attemptResult {
+// withoutUnlessAll removes the attempts that have a fault, unless all attempts have it.
+func withoutUnlessAll(attempts []attemptResult, hasFault func(attemptResult) bool) []attemptResult {
 	rest := slices.DeleteFunc(slices.Clone(attempts), hasFault)
 	if len(rest) == 0 {
 		return attempts
