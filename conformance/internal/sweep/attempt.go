@@ -46,8 +46,10 @@ type attempt struct {
 	// whole has the whole answers, if the run keeps them. marks has the times and ids that each read has shown before the write.
 	whole baseline.Attempt
 	marks []baseline.Marks
-	// isAlone is true if nothing runs beside the attempt, and its reads show a write at once.
+	// isAlone is true if nothing runs beside the attempt.
 	isAlone bool
+	// readsAtOnce is true if the attempt needs no pause between a write and a read.
+	readsAtOnce bool
 	// isExtra is true for a case of extra_cases.go.
 	isExtra bool
 	// renewAt is when a shared state must be created again, and zero for a state that lasts.
@@ -113,15 +115,20 @@ func (a *attempt) viewer(r *description.Route) viewer {
 	return viewer{route: r, names: a.names()}
 }
 
+// showsLate reports whether a route writes data that even an idle Nacos serves only after a background task.
+func showsLate(r *description.Route) bool {
+	return r.IsWrite() && (r.Area.Name == description.ConfigArea || r.Area.Name == description.NamingArea)
+}
+
 func (a *attempt) wait(ctx context.Context, kind string) {
 	switch {
 	case kind == reload:
 		poll.Sleep(ctx, reloadTime)
-	case a.waitsLong && !a.isAlone:
+	case a.waitsLong && !a.readsAtOnce:
 		a.waitOutVisibility(ctx)
 	case a.waitsLong:
 		poll.Sleep(ctx, briefPause)
-	case a.isAlone:
+	case a.readsAtOnce:
 	case a.keepsAnswers(): // most of these cases have no recording that would show a read to be too early
 		a.isSlow = !a.awaitEarlierWrites(ctx) || a.isSlow
 	default:

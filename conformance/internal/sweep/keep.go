@@ -168,7 +168,7 @@ func (col *collector) keepAnd(next func(*testCase, *attempt)) func(*testCase, *a
 	return func(c *testCase, a *attempt) {
 		r := attemptResult{
 			whole: a.whole, differs: a.differs(c), differsFromNacos: a.differsFromNacos(c), waitsLong: a.waitsLong, before: a.observed.Before,
-			showsNoEffect: !a.isAlone && a.observed.Answer.Outcome == accepted && a.observed.isUnchanged(),
+			showsNoEffect: !a.readsAtOnce && a.observed.Answer.Outcome == accepted && a.observed.isUnchanged(),
 			mayBeLate:     !a.isLost && !a.waitsLong,
 		}
 		if r.differs && col.isCompared(c) {

@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 	"sync"
@@ -14,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -197,5 +199,29 @@ func TestCasesWithBlankAccountsComeInAFixedOrder(t *testing.T) {
 
 	if expected := []string{"create-user", "create-permission", "create-role"}; !slices.Equal(slices.Compact(operations), expected) {
 		t.Errorf("expected the order %v, found %v", expected, operations)
+	}
+}
+
+// No recording shows that a read on a further server was too early, so its answer would become the baseline.
+func TestCasesThatRunAloneWaitForTheirData(t *testing.T) {
+	for _, line := range testenv.Some(t, recordedLines(), 2) {
+		s := fullSweep(line)
+		s.Answers = baseline.New()
+		cases := slices.DeleteFunc(s.allCases(), func(c *testCase) bool { return !c.isAlone })
+		for _, c := range cases {
+			c.name += " without a recording"
+		}
+
+		var first, repeated map[*testCase]*attempt
+		synctest.Test(t, func(t *testing.T) { first = observe(t, s, protected.Start(t, line), cases, false) })
+		synctest.Test(t, func(t *testing.T) { repeated = observe(t, s, protected.Start(t, line), cases, true) })
+
+		for _, c := range cases {
+			found := slices.Concat(first[c].observed.Before, first[c].observed.Reads)
+			expected := slices.Concat(repeated[c].observed.Before, repeated[c].observed.Reads)
+			if !reflect.DeepEqual(found, expected) {
+				t.Errorf("line %s, %s: expected %v as after a long wait, found %v", line, c.id(), expected, found)
+			}
+		}
 	}
 }

@@ -289,6 +289,7 @@ func (a *attempt) attemptOnce(ctx context.Context, c *testCase, record func(*tes
 	own.errorsOf = c
 	own.place = c.id()
 	own.isAlone = c.isAlone
+	own.readsAtOnce = c.isAlone && !c.sends(showsLate) // the pauses of cases that run alone would add up
 	own.isExtra = c.isExtra
 	own.tokens = a.tokens
 	own.variables["space"] = a.variables["space"]
