@@ -81,12 +81,9 @@ type evaluation struct {
 func newEvaluation(log *reports.Log, trust LatenessPolicy) *evaluation {
 	b := &evaluation{
 		log: log, trust: trust,
-		planned:  make(map[string]reports.PlannedCheck, len(log.Plan.Checks)),
-		ends:     map[string]reports.TimelineEnd{},
-		events:   map[string][]reports.Event{},
-		read:     decodeCache{},
-		asserted: map[string][]Asserted{},
-		survey:   &survey{events: slices.Values(log.Events)},
+		planned: make(map[string]reports.PlannedCheck, len(log.Plan.Checks)),
+		ends:    map[string]reports.TimelineEnd{},
+		survey:  &survey{events: slices.Values(log.Events)},
 	}
 	for _, c := range log.Plan.Checks {
 		b.planned[c.ID] = c
@@ -94,10 +91,21 @@ func newEvaluation(log *reports.Log, trust LatenessPolicy) *evaluation {
 	for _, e := range log.Ends {
 		b.ends[e.Timeline] = e
 	}
+	return b.ofPart(log)
+}
+
+// ofPart returns the evaluation of a log that differs only in its events. Both evaluations share the other indexes.
+func (b *evaluation) ofPart(log *reports.Log) *evaluation {
+	part := *b
+	part.log = log
+	part.events = map[string][]reports.Event{}
+	part.read = decodeCache{}
+	part.asserted = map[string][]Asserted{}
+
 	for _, e := range log.Events {
-		b.events[e.Timeline] = append(b.events[e.Timeline], e)
+		part.events[e.Timeline] = append(part.events[e.Timeline], e)
 	}
-	return b
+	return &part
 }
 
 func (b *evaluation) evaluate(c Check) reports.Result {

@@ -24,7 +24,8 @@ func EvaluateRecording(checks []Check, recording *reports.Recording, trust Laten
 	}
 	var results []reports.Result
 	var readErr error
-	ofRun := &survey{events: allEvents(recording, &readErr)}
+	ofRun := newStoredEvaluation(recording.Log, trust)
+	ofRun.survey = &survey{events: allEvents(recording, &readErr)}
 	shown := map[reports.EventRef]reports.Event{}
 	for _, key := range order {
 		part := *recording.Log
@@ -38,9 +39,7 @@ func EvaluateRecording(checks []Check, recording *reports.Recording, trust Laten
 		if part.Events, err = recording.Events(scenarios...); err != nil {
 			return nil, err
 		}
-		b := newStoredEvaluation(&part, trust)
-		b.survey = ofRun
-		for _, result := range b.results(groups[key]) {
+		for _, result := range ofRun.ofPart(&part).results(groups[key]) {
 			results = append(results, result)
 			addShown(shown, result, part.Events)
 		}
