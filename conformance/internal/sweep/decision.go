@@ -14,6 +14,9 @@ type attemptResult struct {
 	// showsNoEffect is true for an accepted write that can take time to show, and after which the reads show no change.
 	// mayBeLate is true if the attempt has not waited for the effect as long as a write may take.
 	showsNoEffect, mayBeLate bool
+	// missesRole is true if the server has not found a role. Nacos forgets a role that is created while it reloads all roles.
+	// Source: nacos 2.5.1 plugin/auth/impl/roles/NacosRoleServiceImpl.java, reload and addPermission
+	missesRole bool
 	// before has what the reads have shown without the write.
 	before []view
 	// commands repeat the attempt, if it differs from the baseline. request is the index of the command that the case is about.
@@ -91,7 +94,7 @@ func decideAnswers(file *baseline.File, attempts []attemptResult, isCostly bool)
 
 	answers := lastAnswers(file, attempts)
 	last := attempts[len(attempts)-1]
-	isInDoubt := last.differs || last.isIncomplete() // one stall of the server can meet both first attempts
+	isInDoubt := last.differs || last.isIncomplete() || last.missesRole // one bad moment of the server can meet both first attempts
 	mayBeEarly := !last.waitsLong && (isInDoubt || last.showsNoEffect)
 
 	switch {

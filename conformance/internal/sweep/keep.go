@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"context"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -163,6 +164,8 @@ func (col *collector) isCostly(c *testCase) bool {
 	return !col.run.MayLeaveData && c.route.IsWrite() && c.route.Area.Name == description.ConfigArea
 }
 
+var missingRole = regexp.MustCompile(`role .* not found`)
+
 // keepAnd returns a function for round that keeps an attempt, and passes it on.
 func (col *collector) keepAnd(next func(*testCase, *attempt)) func(*testCase, *attempt) {
 	return func(c *testCase, a *attempt) {
@@ -170,6 +173,7 @@ func (col *collector) keepAnd(next func(*testCase, *attempt)) func(*testCase, *a
 			whole: a.whole, differs: a.differs(c), differsFromNacos: a.differsFromNacos(c), waitsLong: a.waitsLong, before: a.observed.Before,
 			showsNoEffect: !a.readsAtOnce && a.observed.Answer.Outcome == accepted && a.observed.isUnchanged(),
 			mayBeLate:     !a.isLost && !a.waitsLong,
+			missesRole:    missingRole.Match(a.whole.Answer.Body),
 		}
 		if r.differs && col.isCompared(c) {
 			r.commands = a.commands(c)

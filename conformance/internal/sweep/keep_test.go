@@ -2,6 +2,8 @@ package sweep
 
 import (
 	"maps"
+	"math"
+	"net/http"
 	"reflect"
 	"slices"
 	"strings"
@@ -17,6 +19,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // keep sends the cases of some checks to a reference server, and returns their answers and how they differ from a baseline.
@@ -223,5 +226,33 @@ func TestCasesThatRunAloneWaitForTheirData(t *testing.T) {
 				t.Errorf("line %s, %s: expected %v as after a long wait, found %v", line, c.id(), expected, found)
 			}
 		}
+	}
+}
+
+// forgetRoles returns a server that forgets the first roles for which it gets a permission with a blank resource.
+func forgetRoles(count int) func(description.Request, transport) response {
+	var requests atomic.Int32
+	return func(r description.Request, next transport) response {
+		if r.Route.Name != "create-permission" || r.Fields["resource"] != " " {
+			return next(r)
+		}
+
+		number := int(requests.Add(1))
+		if number > count {
+			return next(r)
+		}
+		return response{Answer: api.Answer{Status: http.StatusBadRequest, Body: "caused: role " + r.Fields["role"] + " not found!;"}}
+	}
+}
+
+func TestOneReloadOfRolesDoesNotBecomeTheBaseline(t *testing.T) {
+	const check = "auth.sweep.harmful.create-permission-v1"
+	old, _ := keep(t, nil, forgetRoles(2), check)
+
+	if _, differences := keep(t, old, forgetRoles(0), check); len(differences) > 0 {
+		t.Errorf("expected no change on a server that finds its roles, found %v", differences)
+	}
+	if _, differences := keep(t, old, forgetRoles(math.MaxInt), check); len(differences) == 0 {
+		t.Error("expected a change on a server that always forgets its roles")
 	}
 }
