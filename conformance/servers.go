@@ -50,15 +50,18 @@ func assignServers(all []Suite, o Options) {
 
 // serverFor returns the further server of a scenario that names none. The first server keeps the scenarios that measure time or wait.
 func serverFor(t engine.Scenario[*fixtures.Target], version string) *engine.Server {
+	// The fast start has another class loader, which hides some faults. The sweep reaches the most code, so it gets the usual loader.
+	ofSweep := &engine.Server{Name: "sweep", OrdinaryStart: true}
+
 	switch {
 	case t.RestartsAfter > 0 && release.WithDefect("slow-start-hides-data").Contain(version):
-		return &engine.Server{Name: "sweep"} // so the restarts come after the load
+		return ofSweep // so the restarts come after the load
 	case t.RestartsAfter > 0:
 		return &engine.Server{Name: "restarts"}
 	case t.Last:
 		return &engine.Server{Name: "harmful"}
 	case t.Need == engine.NeedsCPU || sweep.ReadsLog(t.ID):
-		return &engine.Server{Name: "sweep"}
+		return ofSweep
 	case t.Class.ChangesWholeTarget():
 		return &engine.Server{Name: "switches"}
 	}

@@ -11,6 +11,8 @@ type Server struct {
 	Name string
 	// Properties and Files are the settings in which it differs from the first target. The engine only passes them on.
 	Properties, Files map[string]string
+	// OrdinaryStart asks for the start that users make, even if a faster one is possible.
+	OrdinaryStart bool
 }
 
 // HasSettings reports whether the first target cannot stand in for the server. The receiver may be nil.

@@ -137,6 +137,11 @@ func (s *starter) attempt(p process.Place) (process.Attempt, error) {
 	_, isRestart := s.usedHomes.LoadOrStore(p.Home, true)
 
 	testsPackage := s.build.ordinaryStart.Load() == 0 && p.Node == *s.firstNode.Load()
+	if s.launcher.settings.OrdinaryStart {
+		testsPackage = !isRestart
+		s.isProven.Store(s.build.started.Load() > 0) // only other servers can have tried the fast start
+	}
+
 	if testsPackage || (isRestart && !s.isProven.Load()) || !s.build.canStartFast() {
 		return s.build.ordinaryAttempt(s.launcher, p)
 	}

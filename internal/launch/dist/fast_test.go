@@ -154,6 +154,33 @@ func TestNoSecondStartHidesACrashAtARestart(t *testing.T) {
 	}
 }
 
+func TestAServerWithTheOrdinaryStartRestartsFastOnceThatHasWorked(t *testing.T) {
+	g, d := NewWithT(t), newBuild(t)
+	java := javaHome(t, "17")
+
+	newServer := func(ordinaryStart bool) (start func() []string) {
+		program, _, err := d.Program(t.Context(), Settings{Java: java, OrdinaryStart: ordinaryStart})
+		g.Expect(err).To(Succeed())
+
+		place := process.Place{Address: netip.MustParseAddrPort("127.0.0.1:12345"), Home: t.TempDir()}
+		return func() []string {
+			a, err := program.Attempt(place)
+			g.Expect(err).To(Succeed())
+
+			a.Finished(process.Started)
+			return a.Command.Args
+		}
+	}
+
+	start := newServer(true)
+	g.Expect(start()).To(ContainElement("-jar"))
+	g.Expect(start()).To(ContainElement("-jar"))
+
+	g.Expect(newServer(false)()).To(ContainElement("-cp"))
+	g.Expect(newServer(true)()).To(ContainElement("-jar"))
+	g.Expect(start()).To(ContainElement("-cp"))
+}
+
 func TestTheClassListHasOnlyClassesFromFiles(t *testing.T) {
 	lines := [][2]string{
 		{"a.B$%d source: jar:file:/a b.jar!/\n", "a/B$%d\n"}, {"a.C%d source: shared objects file\r\n", "a/C%d\n"},

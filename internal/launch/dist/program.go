@@ -37,6 +37,8 @@ type Settings struct {
 	Keys           launch.Keys
 	// UnderLoad chooses the JVM options for a load test, and makes every start use "java -jar".
 	UnderLoad bool
+	// OrdinaryStart makes the first start of each node use "java -jar". Restarts can be fast.
+	OrdinaryStart bool
 	// Console asks for the console of Nacos 3; see StartsConsole.
 	Console bool
 	// Starting is called with the number and the home directory of a node before it starts. It may be nil.
