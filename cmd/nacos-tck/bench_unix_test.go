@@ -231,6 +231,22 @@ func TestAdviceForAPairWorks(t *testing.T) {
 	}
 }
 
+func TestAPairMeasuresALoginOnlyWhereItIsRequired(t *testing.T) {
+	t.Parallel()
+	optional := refserver.PasswordAuthentication("s3cret")
+	optional.Open = false
+	lenient := refserver.RunT(t, refserver.WithLine("3.2"), refserver.WithAuthentication(optional))
+	guarded := refserver.RunT(t, refserver.WithLine("3.2"), refserver.WithAuthentication(refserver.PasswordAuthentication("s3cret")))
+
+	for b, says := range map[*refserver.Server]string{lenient: "expected --b to refuse", guarded: "Verdict: "} {
+		r := run(t, "bench", "pair", smallScenario(t, "query/http"), "--turns=10", "--duration=1s", "--rate=50", patient,
+			"--user=nacos", "--password=s3cret", "--b-login", "--a=3.2", "--b=http://"+b.Addr())
+		if !strings.Contains(r.stdout+r.stderr, says) {
+			t.Errorf("expected %q, found %s%s", says, r.stdout, r.stderr)
+		}
+	}
+}
+
 // TestBenchWithOfficialClient: the Go client of Nacos sends the same registrations.
 func TestBenchWithOfficialClient(t *testing.T) {
 	t.Parallel()

@@ -157,7 +157,12 @@ func (f *benchFlags) useBoth(c *cobra.Command, a, b cli.TargetFlags, s *scenario
 
 	needsOfA, needsOfB := f.second.needs(s)
 	return forA.use(c, a, needsOfA, func(first fixtures.Source) error {
-		return forB.use(c, b, needsOfB, func(second fixtures.Source) error { return run(first, second) })
+		return forB.use(c, b, needsOfB, func(second fixtures.Source) error {
+			if err := f.second.check(c.Context(), second.Target()); err != nil {
+				return err
+			}
+			return run(first, second)
+		})
 	})
 }
 

@@ -1,9 +1,11 @@
 package bench
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/spf13/pflag"
 
@@ -11,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // secondSettings are the settings that only the second server of a pair gets.
@@ -64,6 +67,31 @@ func (s secondSettings) needs(both *scenario.Scenario) (a, b *scenario.Scenario)
 	b = new(*both)
 	b.Authentication = true
 	return a, b
+}
+
+// check returns an error if --b-login would measure nothing. A server can accept a login even if its authentication is off.
+func (s secondSettings) check(ctx context.Context, b *fixtures.Target) error {
+	if !s.login || requiresLogin(ctx, b) {
+		return nil
+	}
+	return exit.Usage("--b-login: expected --b to refuse a request without a login, but it does not: start it with %s=true",
+		fixtures.AuthenticationProperty)
+}
+
+// requiresLogin reports whether a server forbids a client's read without credentials.
+func requiresLogin(ctx context.Context, t *fixtures.Target) bool {
+	const timeout = 30 * time.Second
+	anonymous := t.HTTPOptions()
+	anonymous.Credentials = nil
+
+	for _, version := range []*api.Version{api.V1, api.V3} {
+		read := version.ListInstances(api.Service{Namespace: api.DefaultNamespace, Group: api.DefaultGroup, Name: "nacos-tck-probe"})
+		answer := api.HTTPAnswer(anonymous.Send(ctx, read.HTTPRequest, timeout))
+		if answer.IsForbidden() {
+			return true
+		}
+	}
+	return false
 }
 
 // advise adds the flag that helps if the login has failed because a server has no authentication.
