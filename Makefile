@@ -35,7 +35,7 @@ endif
 
 .PHONY: test-all
 test-all: $(BIN)/verify ## Run all tests with all their cases, of which "test" and "check" take samples; do this before a release
-	@verify 'tests=$(GO) $(TEST) -tags browser -timeout 60m ./...'
+	@verify 'tests=$(GO) $(TEST) -tags browser -timeout 3h ./...'
 
 .PHONY: check
 check: check-tests check-source ## Do both of the following

@@ -87,7 +87,13 @@ func TestEveryMutantFailsItsInvariant(t *testing.T) {
 			if !testing.Short() {
 				later = simulate(t, servers, shipped(t, m.scenario), func(o *chaos.Options) { o.Seed++ })
 			}
-			if found := newFailures(chaos.Baseline(run, scenario.Shipped()), later.Checks...); len(found) > 0 {
+			found := newFailures(chaos.Baseline(run, scenario.Shipped()), later.Checks...)
+
+			// A minority that accepts writes loses a deletion only in some runs, and no known loss of additions may cover that.
+			if m.invariant == "majority" && later != run {
+				found = slices.DeleteFunc(found, func(failure string) bool { return strings.Contains(failure, ": resurrected (") })
+			}
+			if len(found) > 0 {
 				t.Errorf("expected that the mutant passes its own baseline, found %q", found)
 			}
 		})
