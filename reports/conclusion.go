@@ -26,7 +26,7 @@ func (r *Run) counts() string {
 	parts := []string{fmt.Sprintf("%d of %s passed", total.Counts[passed], number(total.Checks, "check"))}
 	for _, g := range total.groups() {
 		if g == knownFailure {
-			parts = append(parts, number(total.Counts[g], "known failure"))
+			parts = append(parts, r.expectedFailures()...)
 		} else if g != passed {
 			parts = append(parts, fmt.Sprintf("%d %s", total.Counts[g], g))
 		}
@@ -35,6 +35,30 @@ func (r *Run) counts() string {
 		return strings.Join(parts, ", ") + "; " + number(outdated, "outdated known failure")
 	}
 	return strings.Join(parts, ", ")
+}
+
+// expectedFailures counts the checks that differ from Nacos without failing the run: "2 known failures", "1 with an accepted change".
+func (r *Run) expectedFailures() (parts []string) {
+	isAccepted := func(d Difference) bool { return d.Accepted != "" }
+
+	var known, accepted int
+	for _, c := range r.Checks {
+		switch {
+		case groupOf(c) != knownFailure:
+		case c.Baseline != nil && slices.ContainsFunc(c.Baseline.Differences, isAccepted):
+			accepted++
+		default:
+			known++
+		}
+	}
+
+	if known > 0 {
+		parts = append(parts, number(known, "known failure"))
+	}
+	if accepted > 0 {
+		parts = append(parts, fmt.Sprintf("%d with an accepted change", accepted))
+	}
+	return parts
 }
 
 func number(count int, thing string) string {

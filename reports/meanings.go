@@ -40,7 +40,7 @@ func ExitCodes() []int { return sortedKeys(exitMeanings) }
 func ExitMeaning(code int) string { return exitMeanings[code] }
 
 var exitMeanings = map[int]string{
-	ExitExpected:     "no check failed, apart from known failures, and at least one check ran",
+	ExitExpected:     "at least one check ran, and each failure is known or accepted",
 	ExitFailed:       "a check failed that is no known failure, or the clean-up failed",
 	ExitInconclusive: "there is no new failure, but some checks could not be decided",
 	ExitStale:        "a known failure is gone, or matches no check",

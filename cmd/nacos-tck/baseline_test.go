@@ -1,8 +1,10 @@
 package main
 
 import (
+	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -47,4 +49,21 @@ func TestAStoredBaselineGatesARun(t *testing.T) {
 	judged := run(t, "report", "judge", out)
 	g.Expect(judged.code).To(Equal(reports.ExitFailed), judged.stderr)
 	g.Expect(judged.stdout).To(ContainSubstring("CHANGED: "))
+}
+
+func TestABaselineInAnotherPlaceGetsAdvice(t *testing.T) {
+	t.Parallel()
+	file := filepath.Join(t.TempDir(), "baseline.json.gz")
+	os.WriteFile(file, []byte("\x1f\x8b\x08"), 0o600)
+
+	for advice, args := range map[string][]string{
+		"conformance --baseline\n":  {"conformance", "--select=naming.discovery", "--expectations", file},
+		"unpack an archive first\n": {"upgrade", "check", "--from=2.0.4", "--to=2.5.1", "--home", file},
+		"name the unpacked file\n":  {"snapshot", "diff", file, file},
+	} {
+		r := run(t, args...)
+		if r.code != reports.ExitUsage || !strings.Contains(r.stderr, advice) {
+			t.Errorf("%v: expected the advice %q, found exit code %d and %s", args, advice, r.code, r.stderr)
+		}
+	}
 }

@@ -54,9 +54,9 @@ func DefectStatements(version string, defects []KnownDefect) []reports.Statement
 	if len(defects) == 0 {
 		return nil
 	}
-	known := fmt.Sprintf("%d known defects. They fail a run only with --defects.", len(defects))
+	known := fmt.Sprintf("%d known defects in the tested areas. They fail a run only with --defects.", len(defects))
 	if len(defects) == 1 {
-		known = "1 known defect. It fails a run only with --defects."
+		known = "1 known defect in the tested areas. It fails a run only with --defects."
 	}
 	tested, _ := release.Find(version)
 	subject := "Nacos " + tested.Version

@@ -36,7 +36,7 @@ func Read(file string) (Seed, error) {
 		}
 		return yamlfile.CheckPrefix(file, prefix, &document{})
 	})
-	if _, unread := errors.AsType[*fs.PathError](err); unread && !errors.Is(err, inputfile.ErrLimit) {
+	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrPermission) {
 		return Seed{}, fmt.Errorf("expected a seed that can be read: %w: correct the name", err)
 	} else if err != nil {
 		return Seed{}, err

@@ -97,7 +97,7 @@ func (e *explorer) otherDifferences(s sequence.Step, undecided map[string]sequen
 			hasDiffered = true
 		case e.expected[r.ID]:
 			hasDiffered = true
-			results = append(results, r.with(reports.Fail, differs, "the answers differ in %s; a known difference is not repeated", property))
+			results = append(results, r.with(reports.Fail, differs, "the answers differ in %s; a known failure is not repeated", property))
 		case undecided[r.ID] != nil && e.FailFast && len(e.findings) > 0:
 			hasDiffered = true
 			results = append(results, r.with(reports.NotRun, "fail-fast", "a difference was not examined, because of --fail-fast"))
@@ -106,7 +106,7 @@ func (e *explorer) otherDifferences(s sequence.Step, undecided map[string]sequen
 			results = append(results, r.with(reports.Inconclusive, "not-repeated", "a difference could not be repeated within the limits"))
 		case slices.ContainsFunc(e.Expectations, func(x reports.Expectation) bool { return x.Check == r.ID }):
 			// With this result, the expectation stays in a file that is written again.
-			results = append(results, r.with(reports.NotRun, engine.NotInBudget, "no sequence has shown this known difference"))
+			results = append(results, r.with(reports.NotRun, engine.NotInBudget, "no sequence has shown this known failure"))
 		}
 	}
 	return results, hasDiffered
@@ -165,7 +165,7 @@ func (e *explorer) statements() []reports.Statement {
 	all := []reports.Statement{{Topic: "explored", Kind: reports.StatementSummary, Text: e.summary()}}
 	if len(e.excused) > 0 {
 		all = append(all, reports.Statement{Topic: "known-differences", Kind: reports.StatementNote,
-			Text: "Known differences have shown, which are no findings:", Details: slices.Sorted(maps.Keys(e.excused))})
+			Text: "These differences do not fail the run:", Details: slices.Sorted(maps.Keys(e.excused))})
 	}
 	if e.suspicious > 0 && len(e.findings) == 0 || e.undecided > 0 {
 		all = append(all, reports.Statement{Topic: "not-repeated", Kind: reports.StatementNote, Text: fmt.Sprintf(

@@ -97,7 +97,7 @@ func untestedRoutes(line string, results map[string]reports.CheckResult) reports
 		untested[reason] = append(untested[reason], route)
 	}
 
-	share := fmt.Sprintf("Generated requests (the area sweep) have tested %d of the %d routes of release line %s.", tested, len(all.served), line)
+	share := fmt.Sprintf("Generated requests (--select sweep) have tested %d of the %d routes of release line %s.", tested, len(all.served), line)
 	statement := reports.Statement{Topic: reports.TopicSweep, Kind: reports.StatementNote, Text: share + " Left out:", ShortText: share}
 	for _, reason := range slices.Sorted(maps.Keys(untested)) {
 		routes := untested[reason]

@@ -62,7 +62,7 @@ var excuses = map[Reason]string{
 	OtherHash:            "another server can have another hash of the same password, so try the login",
 	GrantedNothing:       "gone, but it granted nothing on {release}",
 	Replaced:             "gone, but other roles or permissions grant the same to its users",
-	ExcusedInLog:         "an earlier nacos-tck has recorded an excuse",
+	ExcusedInLog:         "an earlier nacos-tck did not count this difference",
 }
 
 func (r Reason) isExcuse() bool { return excuses[r] != "" }

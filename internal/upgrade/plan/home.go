@@ -58,6 +58,10 @@ const (
 
 // ReadHome reads the directory of a node. It needs only conf/application.properties.
 func ReadHome(dir string) (*Home, error) {
+	if info, err := os.Stat(dir); err == nil && !info.IsDir() {
+		return nil, fmt.Errorf("expected the directory of a Nacos server, found the file %s: name the folder that contains conf; unpack an archive first", dir)
+	}
+
 	properties := spring.Properties{}
 	if err := properties.Load(filepath.Join(dir, mainProperties)); err != nil {
 		return nil, fmt.Errorf("expected the directory of a Nacos server: %w", err)

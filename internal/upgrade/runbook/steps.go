@@ -91,7 +91,7 @@ func (h hop) watch() *step {
 func (h hop) check() *step {
 	s := newStep("Check the result")
 	s.say("Press Enter in the second shell. Its report must say PASSED, or have only findings that you have accepted after a rehearsal. "+
-		"Then compare with the backup, which excuses no publication.%s",
+		"Then compare with the backup. Any later publication counts as a difference.%s",
 		when(h.changesMode(), " The command first waits until all nodes have left the mode of 1.x, usually for less than a minute."))
 	s.run(Once, s.define(h.function("compare"),
 		"at_all_nodes runs_version "+h.newVersion,

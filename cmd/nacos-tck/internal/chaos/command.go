@@ -42,7 +42,7 @@ func newRun() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "run [SCENARIO|FILE]...",
 		Short: "Run scenarios of faults",
-		Long: `Inject faults into a cluster while clients of every generation use it, and check what they have seen against invariants:
+		Long: `Inject faults into a cluster while HTTP and gRPC clients use it, and check what they have seen against invariants:
 rules such as "no acknowledged write is lost".
 
 Without a server of your own, each scenario gets a cluster of built-in reference servers, and the run takes about

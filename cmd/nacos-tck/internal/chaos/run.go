@@ -60,7 +60,7 @@ func (f *Flags) registerCluster(c *cobra.Command) {
 func (f *Flags) Register(c *cobra.Command) {
 	help.AddFlags(c, "Checks", func(flags *pflag.FlagSet) {
 		s := &f.selection
-		flags.StringSliceVar(&s.IDs, "select", nil, "run only these scenarios, invariants or checks: `ids` or prefixes of them, separated by commas")
+		flags.StringSliceVar(&s.IDs, "select", nil, "run only these scenarios, invariants (rules for the cluster) or checks: `ids` or prefixes of them, separated by commas")
 		flags.StringSliceVar(&s.Levels, "level", nil, "check only invariants of these `levels`: must, should")
 		flags.StringSliceVar(&s.Tiers, "tier", nil,
 			"check only invariants of these `tiers`: core, complete, strict (what released versions of Nacos do not keep); "+

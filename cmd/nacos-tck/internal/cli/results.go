@@ -37,6 +37,11 @@ func (f *ResultFlags) ReadExpectations(checks []engine.Check) (*fixtures.Expecta
 	if f.expectations == "" {
 		return &fixtures.Expectations{}, nil
 	}
+	if isOfEarlierRun(f.expectations) {
+		return nil, exit.Usage("--expectations: expected a file of known failures, found the results of a run in %s: "+
+			"write such a file with --write-expectations, or give the results to conformance --baseline", f.expectations)
+	}
+
 	known, err := fixtures.LoadExpectations(f.expectations)
 	if err != nil {
 		return nil, exit.With(reports.ExitUsage, err)
@@ -49,6 +54,12 @@ func (f *ResultFlags) ReadExpectations(checks []engine.Check) (*fixtures.Expecta
 		return nil, exit.With(reports.ExitStale, err)
 	}
 	return known, nil
+}
+
+// isOfEarlierRun reports whether a path names a directory of --out, or a baseline.
+func isOfEarlierRun(path string) bool {
+	_, err := os.Stat(filepath.Join(path, reports.LogFile))
+	return err == nil || filepath.Base(path) == "baseline.json.gz"
 }
 
 // WarnAbout prints what is doubtful in an expectations file.

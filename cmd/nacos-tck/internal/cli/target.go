@@ -40,7 +40,7 @@ const (
 func (f *TargetFlags) Register(c *cobra.Command) {
 	f.RegisterURL(c)
 	f.AddGroup(c, help.TargetTitle, func(flags *pflag.FlagSet) {
-		flags.StringVar(&f.Dist, "dist", "", "start an official release: the `path` of its folder, .zip or .tar.gz")
+		flags.StringVar(&f.Dist, "dist", "", "start a build of Nacos: the `path` of its folder, .zip or .tar.gz")
 		flags.StringVar(&f.Image, "image", "", "start a container `image`")
 		flags.StringVar(&f.Process, "process", "",
 			"start a shell `command`, with {port}, {grpc-port}, {data}, {node}, {host} and {members} filled in")

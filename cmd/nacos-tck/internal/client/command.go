@@ -60,7 +60,7 @@ Exit codes are those of conformance runs.`,
   nacos-tck list checks --clients
   nacos-tck client --select redo --level must
 
-  # accept the failures of today, and find new ones from then on
+  # save today's failures as known failures, and find new ones from then on
   nacos-tck client --adapter 'node adapter.js' --write-expectations known.yaml
   nacos-tck client --adapter 'node adapter.js' --expectations known.yaml`,
 		Args: help.NoArguments("name the adapter with --adapter, and choose checks with --select"),

@@ -34,14 +34,14 @@ func newCheck() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "check",
 		Short: "List what is known to break between two versions",
-		Long: `Plan an upgrade: its stops, what is known to break, and what to do before and after each step. It only reads.
+		Long: `Plan an upgrade: its intermediate versions, what is known to break, and what to do at each step. It only reads.
 
-With --target or --snapshot, it tries your data on the reference server of each stop, and names what a release refuses or reads differently.
+With --target or --snapshot, it tries your data on the reference server of each version, and names what it refuses or reads differently.
 
 A problem will break this deployment, and makes the exit code 1. A note is something to check by hand: servers do not show their
 properties, logs and database, so name these with --home and --schema.
 
---runbook writes the commands for the plan, without a rehearsal. What they solve is then a step, and no longer a problem.`,
+--runbook writes the commands for the plan, without a rehearsal. Problems that the runbook fixes no longer cause exit code 1.`,
 		Example: `  nacos-tck upgrade check --target nacos-0,nacos-1,nacos-2 --to 3.0.3 --home /opt/nacos --schema schema.sql
   nacos-tck upgrade check --snapshot before.yaml --to 3.2.2
   nacos-tck upgrade check --from 1.4.8 --to 2.5.1 --runbook upgrade`,

@@ -33,7 +33,7 @@ func New() *cobra.Command {
 		Use:   "upgrade [-- COMMAND...]",
 		Short: "Find out what an upgrade loses",
 		Long: `Find out whether every node is upgraded, what became of your data, and for how long clients were not served. The run reads
-your data before and after. It also runs clients of every generation, and the conformance checks before and after. These create
+your data before and after. It also runs HTTP and gRPC clients, and the conformance checks before and after. These create
 configurations, services, namespaces, users, roles and permissions with unique names, which are removed at the end.
 
 With --target, COMMAND upgrades your deployment. Without a command, you upgrade it by hand and then press Enter. The run first
