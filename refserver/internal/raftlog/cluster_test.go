@@ -246,3 +246,19 @@ func isolate(network *cluster.Network, self string) {
 		}
 	}
 }
+
+// A clean-up on line 2.0 asks for one snapshot for each Raft group.
+func TestSnapshotsCanFollowEachOtherAtOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		members := startCluster(t, cluster.NewNetwork())
+		if err := members[0].notes.Load().add("stored", "x"); err != nil {
+			t.Fatal(err)
+		}
+
+		for range 3 {
+			if err := members[0].node.Snapshot(); err != nil {
+				t.Fatal(err)
+			}
+		}
+	})
+}

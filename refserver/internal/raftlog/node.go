@@ -214,6 +214,9 @@ func (n *Node) Attach(domains ...durable.Domain) error { return n.machine.attach
 
 // Snapshot stores the state, so that the next start does not have to apply the log up to now.
 func (n *Node) Snapshot() error {
+	// The library names a snapshot by its index and its millisecond, and fails if the snapshot before has the same name.
+	time.Sleep(time.Millisecond)
+
 	if err := n.raft.Snapshot().Error(); !errors.Is(err, raft.ErrNothingNewToSnapshot) {
 		return err
 	}
