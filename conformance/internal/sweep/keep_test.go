@@ -233,7 +233,7 @@ func TestCasesThatRunAloneWaitForTheirData(t *testing.T) {
 func forgetRoles(count int) func(description.Request, transport) response {
 	var requests atomic.Int32
 	return func(r description.Request, next transport) response {
-		if r.Route.Name != "create-permission" || r.Fields["resource"] != " " {
+		if r.Route.Name != "create-permission" || r.FieldsIn("")["resource"] != " " {
 			return next(r)
 		}
 
@@ -241,7 +241,7 @@ func forgetRoles(count int) func(description.Request, transport) response {
 		if number > count {
 			return next(r)
 		}
-		return response{Answer: api.Answer{Status: http.StatusBadRequest, Body: "caused: role " + r.Fields["role"] + " not found!;"}}
+		return response{Answer: api.Answer{Status: http.StatusBadRequest, Body: "caused: role " + r.FieldsIn("")["role"] + " not found!;"}}
 	}
 }
 
