@@ -4,9 +4,12 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/sequence"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
@@ -67,4 +70,24 @@ func TestOneNodeIsResponsibleForBothPorts(t *testing.T) {
 			}
 		}
 	}
+}
+
+// A node can keep an instance for which another node is responsible, and no deregistration then removes that instance.
+func TestTheTestedNodeIsResponsibleForEachAddress(t *testing.T) {
+	g := NewWithT(t)
+	members := []string{"127.0.0.1:8848", "127.0.0.2:8848", "127.0.0.3:8848"}
+	target := &fixtures.Target{Line: "2.5", Version: "2.5.1", API: api.V1, Cluster: &fixtures.Cluster{Members: members, Node: members[0]}}
+	rec := engine.NewRecorder("", time.Now(), func(reports.Event) {})
+
+	err := client.Run(t.Context(), target, rec, api.V1, func(s *client.Session) {
+		p := &player{session: s}
+		for _, address := range slices.Repeat([]string{"", "other-port", "other-ip", "highest-port"}, 20) {
+			p.chooseNames(false)
+			steps := sequence.Sequence{{Do: "update", API: "v1", With: map[string]string{"address": address}}}
+
+			instance := steps.Updated(p.names)[0]
+			g.Expect(javahash.Owner(instance.Address(), len(members))).To(BeZero(), address)
+		}
+	})
+	g.Expect(err).To(Succeed())
 }

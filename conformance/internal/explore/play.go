@@ -80,9 +80,11 @@ func (p *player) chooseNames(isStrict bool) {
 	for i := range p.names.IPs {
 		p.names.IPs[i] = p.session.IP(sequence.Ports[0]) // the tested node is responsible for it
 	}
+	p.names.HighestPortIP = p.session.IP(sequence.HighestPort)
+
 	user, _ := p.session.User()
 	p.reader = view.Reader{IsStrict: isStrict, User: user, Names: strings.NewReplacer(
-		p.names.Unique, view.OwnName, p.names.IPs[0], view.OwnIP+"1", p.names.IPs[1], view.OwnIP+"2")}
+		p.names.Unique, view.OwnName, p.names.IPs[0], view.OwnIP+"1", p.names.IPs[1], view.OwnIP+"2", p.names.HighestPortIP, view.OwnIP+"3")}
 }
 
 // formatOf returns how to read the answer to a step of a sequence.

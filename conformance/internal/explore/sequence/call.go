@@ -24,12 +24,17 @@ const Namespace = client.ConfigNamespace
 // one node is responsible for both.
 var Ports = [2]int{31040, 31103}
 
+// HighestPort is the port of the address "highest-port".
+const HighestPort = 65535
+
 // Names keep the data of one attempt apart from all other data of a server.
 type Names struct {
 	// Unique ends the name of each service, group of services, configuration, new namespace, account and lock.
 	Unique string
 	// IPs are the loopback addresses of instances.
 	IPs [2]string
+	// HighestPortIP goes with HighestPort. With one of IPs, another node of a cluster would be responsible for that address.
+	HighestPortIP string
 	// Password is that of new users.
 	Password string
 }
@@ -230,7 +235,8 @@ func (c Call) address() api.Instance {
 	case "other-ip":
 		i.IP = c.IPs[1]
 	case "highest-port":
-		i.Port = 65535
+		i.IP = c.HighestPortIP
+		i.Port = HighestPort
 	}
 	if name := c.With[cluster]; name != "" {
 		i.Params["clusterName"] = strings.TrimPrefix(name, "empty")

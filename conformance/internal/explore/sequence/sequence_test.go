@@ -150,7 +150,7 @@ func TestOnlyPermittedStepsAreGenerated(t *testing.T) {
 }
 
 func TestWritesNameOnlyTheDataOfTheAttempt(t *testing.T) {
-	names := Names{Unique: "0badcafe", IPs: [2]string{"127.64.0.1", "127.64.0.2"}, Password: "secret"}
+	names := Names{Unique: "0badcafe", IPs: [2]string{"127.64.0.1", "127.64.0.2"}, HighestPortIP: "127.64.0.3", Password: "secret"}
 	for _, q := range sample(1000, anything) {
 		for _, s := range q {
 			c := Call{Step: s, Names: names, ConfigID: names.Unique} // the id is read from a configuration of the attempt
