@@ -250,11 +250,24 @@ func isolate(network *cluster.Network, self string) {
 // A clean-up on line 2.0 asks for one snapshot for each Raft group.
 func TestSnapshotsCanFollowEachOtherAtOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		members := startCluster(t, cluster.NewNetwork())
+		network := cluster.NewNetwork()
+		var members []*member
+		for _, address := range addresses {
+			disk, err := raftlog.OpenDirectory(t.TempDir(), "notes", slog.New(slog.DiscardHandler))
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer disk.Close()
+			members = append(members, &member{peers: network.Join(address, nil), disk: disk})
+		}
+		for _, m := range members {
+			m.start(t)
+			defer m.stop(t)
+		}
+
 		if err := members[0].notes.Load().add("stored", "x"); err != nil {
 			t.Fatal(err)
 		}
-
 		for range 3 {
 			if err := members[0].node.Snapshot(); err != nil {
 				t.Fatal(err)
