@@ -120,7 +120,7 @@ func shown(terminal bool) string {
 
 func TestProgressInPlainLines(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		NewWithT(t).Expect(shown(false)).To(Equal(`1 of 3 checks in 2 scenarios, about 36 s
+		NewWithT(t).Expect(shown(false)).To(Equal(`1 of 3 checks on the recordings of 2 scenarios, about 36 s
 not run: 1, does not fit into the budget of 40 s
  10s  2 running, 0 of 2 done, about 26s left, next in 26s: a.long
  20s  1 running, 1 of 2 done, about 16s left, next in 16s: a.long

@@ -52,7 +52,7 @@ func (p *Progress) RunStarted(plan Plan) {
 			chosen++
 		}
 	}
-	fmt.Fprintf(p.out, "%d of %d checks in %s, about %s\n",
+	fmt.Fprintf(p.out, "%d of %d checks on the recordings of %s, about %s\n",
 		chosen, len(plan.Checks), number(len(plan.Timelines), "scenario"), Duration(plan.Lasts))
 	p.notInBudget()
 	p.joined.Go(p.show)
