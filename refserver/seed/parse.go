@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"syscall"
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
@@ -36,7 +37,8 @@ func Read(file string) (Seed, error) {
 		}
 		return yamlfile.CheckPrefix(file, prefix, &document{})
 	})
-	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrPermission) {
+	// The errors for the size and the kind of a file have their own advice.
+	if _, isOfSystem := errors.AsType[syscall.Errno](err); isOfSystem {
 		return Seed{}, fmt.Errorf("expected a seed that can be read: %w: correct the name", err)
 	} else if err != nil {
 		return Seed{}, err
