@@ -102,7 +102,7 @@ func (e *Endpoint) Open(answer http.HandlerFunc) {
 	}
 	l, err := s.target.Listen(e.address)
 	s.Require(err == nil, "an open port is needed: %v", err)
-	e.server = &http.Server{
+	server := &http.Server{
 		ErrorLog:          log.New(io.Discard, "", 0),
 		ReadHeaderTimeout: time.Minute, // longer than a server waits
 		ConnState: func(_ net.Conn, state http.ConnState) {
@@ -119,8 +119,9 @@ func (e *Endpoint) Open(answer http.HandlerFunc) {
 			}
 		}),
 	}
-	go func() { _ = e.server.Serve(l) }()
-	s.Cleanup(func(context.Context) { e.server.Close() })
+	e.server = server // the next Open may replace the field before the goroutine runs
+	go func() { _ = server.Serve(l) }()
+	s.Cleanup(func(context.Context) { server.Close() })
 }
 
 func (e *Endpoint) record(kind, head string) {
