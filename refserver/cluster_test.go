@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -130,6 +131,29 @@ func TestEphemeralInstancesReachAllMembers(t *testing.T) {
 			}, refserver.WithLine(line))
 		})
 	}
+}
+
+// Raft deletes a service, but Distro spreads its instances. A member that kept them would list them again with the next registration.
+func TestADeletedServiceOfLine14LosesItsInstancesOnAllMembers(t *testing.T) {
+	t.Parallel()
+	clusterBubble(t, func(t *testing.T, c cluster) {
+		time.Sleep(20 * time.Second) // until members of 1.x are UP
+
+		for node := range c.Size() {
+			service := "deleted-at-" + strconv.Itoa(node)
+			c.register(node, service, "10.0.0.1")
+			time.Sleep(2500 * time.Millisecond)
+
+			if x := c.send(node, "DELETE", "/v1/ns/service", service, ""); x.Status != 200 {
+				t.Errorf("delete the service: expected 200, found %d %s", x.Status, x.Body)
+			}
+			time.Sleep(2500 * time.Millisecond)
+
+			c.register(node, service, "10.0.0.2")
+			time.Sleep(2500 * time.Millisecond)
+			c.expect("after a new registration", service, "10.0.0.2")
+		}
+	}, refserver.WithLine(behaviour.Line14))
 }
 
 // TestAWriteCrossesAHealedPartition is the smallest test with a fault. Its duration is a published figure.

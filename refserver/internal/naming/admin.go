@@ -92,7 +92,7 @@ func (r *Registry) DeleteService(key ServiceKey) error {
 		return nil
 	}
 	if r.b.Services.DeleteWithdraws {
-		return r.writes.Commit(append(r.withdrawals(s), ServiceRemoved{key})...)
+		return r.writes.Commit(append(persistentRemovals(s), ServiceRemoved{key})...)
 	}
 	return r.writes.Commit(ServiceRemoved{key})
 }
@@ -105,17 +105,24 @@ func (r *Registry) serviceRefusal(code int, text string, key ServiceKey) *Error 
 	return checked(http.StatusBadRequest, code, text, key.Grouped())
 }
 
-// withdrawals ends what ephemeral clients publish for a service, and returns the changes that end the rest.
-func (r *Registry) withdrawals(s *service) (changes []Change) {
+// persistentRemovals returns the changes that end the persistent instances of a service.
+func persistentRemovals(s *service) (changes []Change) {
+	for c, p := range s.publishers {
+		if c.kind == Persistent {
+			first := p.instances[0]
+			changes = append(changes, PersistentRemoved{Service: s.key, IP: first.ip, Port: int(first.port)})
+		}
+	}
+	return changes
+}
+
+// withdrawEphemeral ends what ephemeral clients publish for a service. In a cluster, each member does so for its own copy.
+func (r *Registry) withdrawEphemeral(s *service) {
 	for c, p := range s.publishers {
 		if c.kind != Persistent {
 			r.withdraw(c, p, r.b.Push.OnDeregistration)
-			continue
 		}
-		first := p.instances[0]
-		changes = append(changes, PersistentRemoved{Service: s.key, IP: first.ip, Port: int(first.port)})
 	}
-	return changes
 }
 
 // ServiceDetail is a service as operators see it.

@@ -92,6 +92,9 @@ func (c ServiceRemoved) apply(r *Registry, _ time.Time) {
 	if r.b.Services.DeleteEndsSubscriptions {
 		r.endSubscriptions(s)
 	}
+	if r.b.Services.DeleteWithdraws {
+		r.withdrawEphemeral(s)
+	}
 	delete(r.marks, expiredMetadata{service: s})
 	for client := range s.publishers {
 		if client.kind == Persistent {

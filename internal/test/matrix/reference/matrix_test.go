@@ -7,10 +7,12 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )
 
 // TestMain keeps the journals of the runs out of the cache directory of the user. It also lets the runs take a Raft snapshot on a
@@ -29,6 +31,15 @@ func TestMain(m *testing.M) {
 	m.Run()
 }
 
+// imitatedStorage returns the storage that the reference servers of a cell show. Their clusters of 1.4 have no Raft group for
+// configurations, because real clusters of 1.4.8 start only with a database.
+func imitatedStorage(cell plan.Cell) plan.Storage {
+	if cell.Size == plan.Cluster && fixtures.LineOf(cell.Release) == string(behaviour.Line14) {
+		return plan.MySQL
+	}
+	return cell.Storage
+}
+
 func TestEveryCellIsRight(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
@@ -39,6 +50,7 @@ func TestEveryCellIsRight(t *testing.T) {
 		writing = slices.DeleteFunc(writing, func(c plan.Cell) bool { return c.Release != "2.5.1" })
 	}
 	for _, cell := range testenv.Some(t, slices.Concat(cells, writing), 1) {
+		cell.Storage = imitatedStorage(cell)
 		t.Run(cell.Name(), func(t *testing.T) {
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) {
