@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/internal/test/repository"
@@ -19,9 +20,29 @@ const module = "github.com/nacos-tck/nacos-tck"
 // root is the folder of the module.
 const root = "../../.."
 
-// eachFile parses all Go files of the module. Tools are a separate module.
+// parsed has the Go files of the module by their paths, so that all tests share one pass of the parser.
+var parsed struct {
+	sync.Mutex
+	files map[string]*ast.File
+}
+
+// eachFile visits all Go files of the module. The visitor must not change a file. Tools are a separate module.
 func eachFile(t *testing.T, visit func(file string, source *ast.File)) {
 	t.Helper()
+	for file, source := range sources(t) {
+		visit(file, source)
+	}
+}
+
+func sources(t *testing.T) map[string]*ast.File {
+	t.Helper()
+	parsed.Lock()
+	defer parsed.Unlock()
+	if parsed.files != nil {
+		return parsed.files
+	}
+
+	files := map[string]*ast.File{}
 	for name, text := range repository.Files(t, root, ".go") {
 		file, err := filepath.Rel(root, name)
 		if err != nil {
@@ -31,12 +52,14 @@ func eachFile(t *testing.T, visit func(file string, source *ast.File)) {
 		if strings.HasPrefix(file, "tools/") || strings.Contains(file, "/testdata/") {
 			continue
 		}
-		source, err := parser.ParseFile(token.NewFileSet(), name, text, parser.SkipObjectResolution)
+		files[file], err = parser.ParseFile(token.NewFileSet(), name, text, parser.SkipObjectResolution)
 		if err != nil {
 			t.Fatal(err)
 		}
-		visit(file, source)
 	}
+
+	parsed.files = files
+	return files
 }
 
 func imports(source *ast.File) []string {
