@@ -223,6 +223,8 @@ func TestAdviceForAPairWorks(t *testing.T) {
 		{"--a=http://" + open.GRPCAddr(), "probably " + open.Addr()},
 		{"--a=http://" + open.Addr(), "add --b-login"},
 		{"--b-login", "Verdict: "},
+		{"--a=http://" + guarded.Addr(), "leave out --b-login"},
+		{"--b-login=false", "Verdict: "},
 	} {
 		args = append(args, step.flag)
 		if r := run(t, args...); !strings.Contains(r.stdout+r.stderr, step.says) {
@@ -243,6 +245,65 @@ func TestAPairMeasuresALoginOnlyWhereItIsRequired(t *testing.T) {
 			"--user=nacos", "--password=s3cret", "--b-login", "--a=3.2", "--b=http://"+b.Addr())
 		if !strings.Contains(r.stdout+r.stderr, says) {
 			t.Errorf("expected %q, found %s%s", says, r.stdout, r.stderr)
+		}
+	}
+}
+
+func TestAPairMeasuresALoginOnlyIfEachProtocolRequiresIt(t *testing.T) {
+	t.Parallel()
+	optional := refserver.PasswordAuthentication("s3cret")
+	optional.Open = false
+
+	for guarded, says := range map[string]string{
+		refserver.HTTP: "it serves such a request over gRPC",
+		refserver.GRPC: "it serves such a request over HTTP",
+	} {
+		refuseAnonymousClients := func(r refserver.IncomingRequest) *refserver.Failure {
+			isRead := strings.Contains(r.Operation, "/client/") || strings.HasSuffix(r.Operation, "QueryRequest")
+			hasToken := r.Value("accessToken") != "" || r.Value("Authorization") != ""
+			if r.Protocol != guarded || !isRead || hasToken {
+				return nil
+			}
+			return &refserver.Failure{Status: 403, Code: 403, Message: "user not found!"}
+		}
+		b := refserver.RunT(t, refserver.WithLine("3.2"), refserver.WithAuthentication(optional), refserver.WithRequestFilter(refuseAnonymousClients))
+
+		r := run(t, "bench", "pair", smallScenario(t, "query/grpc"), "--rate=50",
+			"--user=nacos", "--password=s3cret", "--b-login", "--a=3.2", "--b=http://"+b.Addr())
+		if r.code != reports.ExitUsage || !strings.Contains(r.stderr, says) {
+			t.Errorf("with logins only over %s: expected a usage error with %q, found exit code %d: %s", guarded, says, r.code, r.stderr)
+		}
+	}
+}
+
+func TestAScenarioWithAuthenticationWarnsOfAServerThatNeedsNoLogin(t *testing.T) {
+	t.Parallel()
+	for _, isRequired := range []bool{true, false} {
+		authentication := refserver.PasswordAuthentication("s3cret")
+		authentication.Open = isRequired
+		server := refserver.RunT(t, refserver.WithLine("3.2"), refserver.WithAuthentication(authentication))
+
+		r := run(t, "bench", "run", "everyday-authentication", "--rate=50", "--duration=200ms", patient,
+			"--user=nacos", "--password=s3cret", "--target="+server.Addr())
+		warns := strings.Contains(r.stderr, "may not show the cost of authentication")
+		if warns == isRequired || !strings.Contains(r.stdout, "Verdict: ") {
+			t.Errorf("login required: %t: expected a result, and a warning only without a required login, found %s%s", isRequired, r.stdout, r.stderr)
+		}
+	}
+}
+
+func TestBenchReportNamesAFileThatItGetsInPlaceOfADirectory(t *testing.T) {
+	t.Parallel()
+	const directory = "../../bench/report/testdata/run"
+
+	for path, says := range map[string]string{
+		writeFile(t, "PK\x03\x04 a result"):        "found a zip archive",
+		filepath.Join(directory, bench.ResultFile): ": name " + directory,
+		directory: "",
+	} {
+		r := run(t, "bench", "report", "--markdown", path)
+		if !strings.Contains(r.stderr, says) || (r.code == reports.ExitExpected) != (says == "") {
+			t.Errorf("%s: expected %q, found exit code %d: %s", path, says, r.code, r.stderr)
 		}
 	}
 }

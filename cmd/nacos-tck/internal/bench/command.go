@@ -205,6 +205,8 @@ func (f *benchFlags) runScenario(c *cobra.Command, s *scenario.Scenario) error {
 		return err
 	}
 	return f.use(c, f.target, s, func(source fixtures.Source) error {
+		warnOfOptionalLogin(c, s, source.Target())
+
 		run, err := f.test(c, source, s, part)
 		if err == nil && ExitCode(run) != reports.ExitExpected {
 			return exit.With(ExitCode(run), nil)

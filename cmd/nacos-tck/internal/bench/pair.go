@@ -156,7 +156,9 @@ func (f *benchFlags) useBoth(c *cobra.Command, a, b cli.TargetFlags, s *scenario
 	}
 
 	needsOfA, needsOfB := f.second.needs(s)
-	return forA.use(c, a, needsOfA, func(first fixtures.Source) error {
+	isFirstOpen := false
+	err = forA.use(c, a, needsOfA, func(first fixtures.Source) error {
+		isFirstOpen = true
 		return forB.use(c, b, needsOfB, func(second fixtures.Source) error {
 			if err := f.second.check(c.Context(), second.Target()); err != nil {
 				return err
@@ -164,6 +166,10 @@ func (f *benchFlags) useBoth(c *cobra.Command, a, b cli.TargetFlags, s *scenario
 			return run(first, second)
 		})
 	})
+	if !isFirstOpen {
+		return f.second.adviseOnFirst(err)
+	}
+	return err
 }
 
 // judgePair runs a comparison, cleans up, and reports.

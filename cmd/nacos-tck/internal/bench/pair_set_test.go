@@ -42,6 +42,7 @@ func TestOnlyTheSecondServerGetsItsSettings(t *testing.T) {
 	g.Expect(secondSettings{login: true, properties: []string{"own=1"}}.apply(&a, &b)).To(Succeed())
 	g.Expect(append(a.Properties, a.User)).To(Equal([]string{"both=1", ""}))
 	g.Expect(append(b.Properties, b.User)).To(Equal([]string{"both=1", "own=1", "nacos"}))
+	g.Expect(secondSettings{properties: []string{"own"}}.apply(&a, &b)).To(MatchError(HavePrefix("--b-property: expected name=value")))
 
 	running := target.Spec{}.With("http://127.0.0.1:8848")
 	g.Expect(secondSettings{login: true}.apply(&a, &running)).To(MatchError(ContainSubstring("add --user")))

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
+	"strings"
 
 	"github.com/spf13/pflag"
 
@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -33,6 +34,12 @@ func (s *secondSettings) register(flags *pflag.FlagSet) {
 func (s secondSettings) apply(a, b *target.Spec) error {
 	if len(s.properties)+len(s.jvmOptions) > 0 && b.Kind() != target.Distribution {
 		return exit.Usage("--b-property and --b-jvm-option: expected a distribution as --b: name one, or start both servers with their settings yourself")
+	}
+
+	for _, property := range s.properties {
+		if name, _, hasValue := strings.Cut(property, "="); !hasValue || strings.TrimSpace(name) == "" {
+			return exit.Usage("--b-property: expected name=value, found %q", redact.Command(property))
+		}
 	}
 
 	b.Properties = slices.Concat(b.Properties, s.properties)
@@ -69,29 +76,28 @@ func (s secondSettings) needs(both *scenario.Scenario) (a, b *scenario.Scenario)
 	return a, b
 }
 
-// check returns an error if --b-login would measure nothing. A server can accept a login even if its authentication is off.
+// check returns an error if --b-login would measure nothing over HTTP or over gRPC.
 func (s secondSettings) check(ctx context.Context, b *fixtures.Target) error {
-	if !s.login || requiresLogin(ctx, b) {
+	if !s.login {
 		return nil
 	}
-	return exit.Usage("--b-login: expected --b to refuse a request without a login, but it does not: start it with %s=true",
-		fixtures.AuthenticationProperty)
+
+	gap := authenticationGap(ctx, b)
+	if gap == "" {
+		return nil
+	}
+	return exit.Usage("--b-login: expected --b to refuse a request without a login, but %s: start it with %s=true",
+		gap, fixtures.AuthenticationProperty)
 }
 
-// requiresLogin reports whether a server forbids a client's read without credentials.
-func requiresLogin(ctx context.Context, t *fixtures.Target) bool {
-	const timeout = 30 * time.Second
-	anonymous := t.HTTPOptions()
-	anonymous.Credentials = nil
-
-	for _, version := range []*api.Version{api.V1, api.V3} {
-		read := version.ListInstances(api.Service{Namespace: api.DefaultNamespace, Group: api.DefaultGroup, Name: "nacos-tck-probe"})
-		answer := api.HTTPAnswer(anonymous.Send(ctx, read.HTTPRequest, timeout))
-		if answer.IsForbidden() {
-			return true
-		}
+// adviseOnFirst replaces the advice to log in to the first server, to which --b-login sends no login.
+func (s secondSettings) adviseOnFirst(err error) error {
+	cause, hasCause := errors.AsType[*fixtures.AddressError](err)
+	if !s.login || !hasCause || !(api.Answer{Status: cause.Status}).IsForbidden() {
+		return err
 	}
-	return false
+	return exit.With(exit.Code(err),
+		fmt.Errorf("%s: --b-login logs in only to --b. Swap the servers, or leave out --b-login if both have authentication", cause.Found))
 }
 
 // advise adds the flag that helps if the login has failed because a server has no authentication.

@@ -2,10 +2,13 @@ package bench
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/bench/report"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchdiff"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 )
 
@@ -26,6 +29,12 @@ The page is one file that needs no network. With an older result, the page shows
 			return nil
 		},
 		RunE: func(c *cobra.Command, directories []string) error {
+			for _, directory := range directories {
+				if err := refuseFile(directory); err != nil {
+					return err
+				}
+			}
+
 			results, err := report.Read(directories...)
 			if err != nil {
 				return exit.Usage("expected the directory of a result (bench --out DIRECTORY): %w", err)
@@ -42,4 +51,18 @@ The page is one file that needs no network. With an older result, the page shows
 	}
 	c.Flags().BoolVar(&markdown, "markdown", false, "print a summary in Markdown instead")
 	return c
+}
+
+// refuseFile returns an error that says what a file is, if the path names a file in place of a directory.
+func refuseFile(path string) error {
+	info, err := os.Stat(path)
+	isFile := err == nil && info.Mode().IsRegular()
+	if !isFile {
+		return nil
+	}
+
+	if _, err := benchdiff.Read(path); err != nil {
+		return err
+	}
+	return exit.Usage("expected the directory of a result, found the file %s: name %s", path, filepath.Dir(path))
 }
