@@ -34,8 +34,8 @@ else
 endif
 
 .PHONY: test-all
-test-all: $(BIN)/verify ## Run all tests with all their cases, of which "test" and "check" take samples; do this before a release
-	@verify 'tests=$(GO) $(TEST) -tags browser -timeout 3h ./...'
+test-all: $(BIN)/verify ## Run all tests, or those of PKG, with all their cases; "test" and "check" take samples. Do this before a release
+	@verify 'tests=$(GO) $(TEST) $(PACKAGES) -tags browser -timeout 3h $(or $(PKG),./...)'
 
 .PHONY: check
 check: check-tests check-source ## Do both of the following
