@@ -278,13 +278,18 @@ func TestAPairMeasuresALoginOnlyIfEachProtocolRequiresIt(t *testing.T) {
 
 func TestAScenarioWithAuthenticationWarnsOfAServerThatNeedsNoLogin(t *testing.T) {
 	t.Parallel()
+	small, err := os.ReadFile(smallScenario(t, "query/http"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	load := writeFile(t, "authentication: true\n"+string(small))
+
 	for _, isRequired := range []bool{true, false} {
 		authentication := refserver.PasswordAuthentication("s3cret")
 		authentication.Open = isRequired
 		server := refserver.RunT(t, refserver.WithLine("3.2"), refserver.WithAuthentication(authentication))
 
-		r := run(t, "bench", "run", "everyday-authentication", "--rate=50", "--duration=200ms", patient,
-			"--user=nacos", "--password=s3cret", "--target="+server.Addr())
+		r := run(t, "bench", "run", load, "--rate=50", patient, "--user=nacos", "--password=s3cret", "--target="+server.Addr())
 		warns := strings.Contains(r.stderr, "may not show the cost of authentication")
 		if warns == isRequired || !strings.Contains(r.stdout, "Verdict: ") {
 			t.Errorf("login required: %t: expected a result, and a warning only without a required login, found %s%s", isRequired, r.stdout, r.stderr)
