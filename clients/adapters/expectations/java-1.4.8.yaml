@@ -1,6 +1,10 @@
 # The causes of the failures, each confirmed in the source of this version. Paths are those of its package.
 target: nacos-client 1.4.8
 known:
+  - checks: [client.connection.skips-unknown-name.config]
+    verdict: fail
+    reason: >-
+      Only a refused connection or a timeout makes the client try the next server. A failed look-up ends the call (`ServerHttpAgent.java:171`).
   - checks: [client.discovery.late-listener.listener, client.discovery.late-listener.after-read]
     verdict: fail
     reason: >-
