@@ -57,6 +57,11 @@ func TestWhatAWrittenFailureExcuses(t *testing.T) {
 	few := wrongItems("partition", "lost", 2)
 	back := wrongItems("partition", "resurrected", 1)
 	all := wrongItems("kill-all", "lost", 60)
+	lostOf := func(count, total int) reports.CheckResult {
+		c := wrongItems("kill-all", "lost", count)
+		c.Symptoms[0].Total = total
+		return c
+	}
 	refused := showing("availability", "kill", "unavailable", "writes of durable data")
 	late := func(scenario string) reports.CheckResult {
 		return showing("configurations", scenario, "stale", "configurations")
@@ -78,6 +83,8 @@ func TestWhatAWrittenFailureExcuses(t *testing.T) {
 		"a listener that stays behind":    {few, showing("listeners", "partition", "stale", "configurations"), false},
 		"a loss after a return":           {back, few, false},
 		"a rollback after a return":       {back, showing("no-rollback", "partition", "rollback", ""), false},
+		"a similar part of more items":    {lostOf(15, 22), lostOf(30, 37), true},
+		"nearly all of fewer items":       {lostOf(30, 50), lostOf(29, 30), false},
 		"all items again":                 {all, all, true},
 		"all items in another scenario":   {all, wrongItems("kill", "lost", 60), false},
 		"a loss after a delay":            {late("partition"), few, false},

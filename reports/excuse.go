@@ -41,6 +41,8 @@ func (e Expectation) allows(c CheckResult, s Symptom) bool {
 		return false
 	case known.Case != "" && known.Case != s.Case:
 		return false
+	case known.Percent > 0 && s.Total > 0 && 100*s.Count > known.Percent*s.Total:
+		return false
 	case known.Limit == 0 || s.Count == 0:
 		return true
 	}

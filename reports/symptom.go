@@ -3,6 +3,7 @@ package reports
 import (
 	"cmp"
 	"fmt"
+	"math"
 )
 
 // Symptom is one way in which a check has not passed. It has no names or times of a run, so another run can show it again.
@@ -40,6 +41,8 @@ func (s Symptom) narrowestCode() string { return cmp.Or(s.Cause, s.Code) }
 
 // Known returns the excuse for the symptom. Its limit leaves room for chance, but stays halfway below the total unless nearly all items
 // were wrong. If only a few items were then right, chance decides about those, so there is no limit.
+//
+// The halfway limit is a percentage, because the number of items that clients write during a fault differs from run to run.
 func (s Symptom) Known() KnownSymptom {
 	const factor, margin, nearlyAll = 3, 5, 0.8
 
@@ -50,8 +53,9 @@ func (s Symptom) Known() KnownSymptom {
 	}
 
 	known.Limit = factor*s.Count + margin
-	if s.Total > 0 && !isNearlyAll {
-		known.Limit = min(known.Limit, (s.Count+s.Total)/2)
+	halfway := float64(s.Count+s.Total) / 2
+	if s.Total > 0 && !isNearlyAll && float64(known.Limit) > halfway {
+		known.Percent = int(math.Ceil(100 * halfway / float64(s.Total)))
 	}
 	return known
 }
@@ -62,6 +66,8 @@ type KnownSymptom struct {
 	Case string `json:"case,omitempty"`
 	// Limit is the highest count. However high it is, it does not allow all items to be wrong.
 	Limit int `json:"limit,omitempty"`
+	// Percent is the highest count as a percentage of all items. It applies only to symptoms with a total.
+	Percent int `json:"percent,omitempty"`
 }
 
 // Observed returns the symptoms of a result that is no pass. There is at least one.
