@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"net"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -27,6 +28,9 @@ func expectVerdict(t *testing.T, run *reports.Run, invariant string, verdict rep
 	}
 	t.Errorf("expected %s to be %s (%s), found:\n%s", invariant, verdict, codes, console(run))
 }
+
+// onlyResurrected matches a result of newFailures that has no other new symptom.
+var onlyResurrected = regexp.MustCompile(`^[^;]+: resurrected \([^;]+$`)
 
 // TestEveryMutantFailsItsInvariant uses only scenarios that a healthy cluster passes.
 func TestEveryMutantFailsItsInvariant(t *testing.T) {
@@ -89,9 +93,11 @@ func TestEveryMutantFailsItsInvariant(t *testing.T) {
 			}
 			found := newFailures(chaos.Baseline(run, scenario.Shipped()), later.Checks...)
 
-			// A minority that accepts writes loses a deletion only in some runs, and no known loss of additions may cover that.
-			if m.invariant == "majority" && later != run {
-				found = slices.DeleteFunc(found, func(failure string) bool { return strings.Contains(failure, ": resurrected (") })
+			// A node that misses writes also misses the deletion of an older item, but only in the runs in which one falls into the
+			// fault. No known loss may cover deleted data that comes back, so the second run is right to report it.
+			missesWrites := m.invariant == "majority" || (m.invariant == "persistent-instances" && m.code == "lost")
+			if missesWrites && later != run {
+				found = slices.DeleteFunc(found, onlyResurrected.MatchString)
 			}
 			if len(found) > 0 {
 				t.Errorf("expected that the mutant passes its own baseline, found %q", found)
