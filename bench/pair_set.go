@@ -99,7 +99,7 @@ func (t *setTest) choose() (chosen []*scenario.Scenario, notes []string) {
 
 	for _, s := range t.Scenarios {
 		if s.Authentication && !canLogIn {
-			t.set.LeaveOut("authentication", "it needs --user and --password")
+			t.set.LeaveOut("authentication", "it needs --user and --password for both servers")
 			continue
 		}
 

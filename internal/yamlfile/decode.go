@@ -81,10 +81,11 @@ func (d *decoder) list(n *yaml.Node, path string, v reflect.Value) {
 // commaList sets a string to the items of a list, with commas between them.
 func (d *decoder) commaList(n *yaml.Node, path string, v reflect.Value) {
 	var items []string
+	mistakesBefore := len(d.mistakes)
 	d.decode(n, path, reflect.ValueOf(&items).Elem())
 
 	joined := strings.Join(items, ",")
-	if joined == "" {
+	if joined == "" && len(d.mistakes) == mistakesBefore {
 		d.addError(n, path, "expected a list with values, found none: add one")
 	}
 	v.SetString(joined)

@@ -69,6 +69,8 @@ func text(n *yaml.Node) (string, error) {
 		return "", errors.New("put it in quotes if the brackets belong to the text, or else write a single value")
 	case n.Kind == yaml.MappingNode && isBlock:
 		return "", errors.New("write | after the key, so that the indented lines below it are the text")
+	case n.Kind == yaml.MappingNode:
+		return "", errors.New("put it in quotes if the braces belong to the text, or else write a single value")
 	case n.Kind == yaml.ScalarNode && n.Tag == binaryTag:
 		bytes, err := base64.StdEncoding.DecodeString(strings.Join(strings.Fields(n.Value), ""))
 		if err != nil {

@@ -67,6 +67,7 @@ func TestMistakes(t *testing.T) {
 		{"name: caf\xe9s\n", "f:1: expected UTF-8, found other bytes: save the file as UTF-8, with binary values as base64"},
 		{"\xff\xfea", "f:1: expected UTF-8, found damaged UTF-16"},
 		{"name: a\ntext:\n  server:\n    port: 1\n", "f:3: text: expected a text, found keys with values: write | after the key, so that the indented lines below it are the text"},
+		{"name: a\ntext: {b: 1}\n", "put it in quotes if the braces belong to the text, or else write a single value"},
 		{"name: a\ntext: [b]\n", "f:2: text: expected a text, found a list: put it in quotes if the brackets belong to the text, or else write a single value"},
 		{"name: a\ntext:\n- b\n", "f:3: text: expected a text, found a list: write a single value after the key, or | if the lines below it are the text"},
 		{"PK\x03\x04\xff", "f:1: expected a text file, found a zip archive: unpack it, and name the unpacked file"},
