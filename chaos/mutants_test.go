@@ -4,13 +4,13 @@ import (
 	"bytes"
 	"context"
 	"net"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
@@ -28,9 +28,6 @@ func expectVerdict(t *testing.T, run *reports.Run, invariant string, verdict rep
 	}
 	t.Errorf("expected %s to be %s (%s), found:\n%s", invariant, verdict, codes, console(run))
 }
-
-// onlyResurrected matches a result of newFailures that has no other new symptom.
-var onlyResurrected = regexp.MustCompile(`^[^;]+: resurrected \([^;]+$`)
 
 // TestEveryMutantFailsItsInvariant uses only scenarios that a healthy cluster passes.
 func TestEveryMutantFailsItsInvariant(t *testing.T) {
@@ -87,22 +84,43 @@ func TestEveryMutantFailsItsInvariant(t *testing.T) {
 			run := simulate(t, servers, shipped(t, m.scenario))
 			expectVerdict(t, run, m.invariant, reports.Fail, m.code)
 
-			later := run
-			if !testing.Short() {
-				later = simulate(t, servers, shipped(t, m.scenario), func(o *chaos.Options) { o.Seed++ })
+			baseline := chaos.Baseline(run, scenario.Shipped())
+			if found := newFailures(baseline, run.Checks...); len(found) > 0 {
+				t.Errorf("expected that the run passes its own baseline, found %q", found)
 			}
-			found := newFailures(chaos.Baseline(run, scenario.Shipped()), later.Checks...)
+			if testing.Short() {
+				return
+			}
 
-			// A node that misses writes also misses the deletion of an older item, but only in the runs in which one falls into the
-			// fault. No known loss may cover deleted data that comes back, so the second run is right to report it.
-			missesWrites := m.invariant == "majority" || (m.invariant == "persistent-instances" && m.code == "lost")
-			if missesWrites && later != run {
-				found = slices.DeleteFunc(found, onlyResurrected.MatchString)
-			}
-			if len(found) > 0 {
-				t.Errorf("expected that the mutant passes its own baseline, found %q", found)
+			later := simulate(t, servers, shipped(t, m.scenario), func(o *chaos.Options) { o.Seed++ })
+			for _, c := range later.Checks {
+				expectOnlyNewKindsOfLoss(t, c, run, baseline)
 			}
 		})
+	}
+}
+
+// expectOnlyNewKindsOfLoss expects a baseline to excuse a check of another run of the same servers. The exception is a loss or a return
+// of data that the baseline's run has not shown: chance decides whether a later write repairs such data, and no baseline may cover it.
+func expectOnlyNewKindsOfLoss(t *testing.T, c reports.CheckResult, earlier *reports.Run, baseline []reports.Expectation) {
+	t.Helper()
+	if c.Verdict != reports.Fail {
+		return
+	}
+
+	var seen []reports.Symptom
+	for _, e := range earlier.Checks {
+		if e.ID == c.ID {
+			seen = e.Symptoms
+		}
+	}
+
+	for _, s := range reports.Unexcused(c, baseline) {
+		isLoss := s.Code == invariant.Lost || s.Code == invariant.Resurrected
+		wasSeen := slices.ContainsFunc(seen, func(e reports.Symptom) bool { return e.Code == s.Code && e.Case == s.Case })
+		if !isLoss || wasSeen {
+			t.Errorf("%s: expected that the baseline excuses %s, after %v", c.ID, s, seen)
+		}
 	}
 }
 
