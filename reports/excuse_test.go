@@ -45,6 +45,8 @@ func TestWhichFailuresAreExcused(t *testing.T) {
 		"a similar part of a larger set": {seen(lost(15, 22)), failureWith(lost(30, 37)), true},
 		"nearly all of a smaller set":    {seen(lost(30, 50)), failureWith(lost(29, 30)), false},
 		"the same part of a huge set":    {seen(lost(15, 22)), failureWith(lost(150, 220)), false},
+		"a few of a tiny set":            {seen(lost(1, 10)), failureWith(lost(2, 3)), true},
+		"most after a few":               {seen(lost(1, 10)), failureWith(lost(6, 10)), false},
 		"all of a smaller set":           {seen(lost(2, 100)), failureWith(lost(8, 8)), false},
 		"all after most":                 {seen(lost(80, 100)), failureWith(lost(100, 100)), false},
 		"most of a larger set":           {seen(lost(80, 100)), failureWith(lost(110, 120)), true},

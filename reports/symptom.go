@@ -43,6 +43,7 @@ func (s Symptom) narrowestCode() string { return cmp.Or(s.Cause, s.Code) }
 // were wrong. If only a few items were then right, chance decides about those, so there is no limit.
 //
 // The halfway limit is a percentage, because the number of items that clients write during a fault differs from run to run.
+// For a few items it is a number, because chance would decide a percentage.
 func (s Symptom) Known() KnownSymptom {
 	const factor, margin, nearlyAll = 3, 5, 0.8
 
@@ -54,7 +55,11 @@ func (s Symptom) Known() KnownSymptom {
 
 	known.Limit = factor*s.Count + margin
 	halfway := float64(s.Count+s.Total) / 2
-	if s.Total > 0 && !isNearlyAll && float64(known.Limit) > halfway {
+	switch {
+	case s.Total == 0 || isNearlyAll || float64(known.Limit) <= halfway:
+	case s.Count <= margin:
+		known.Limit = int(halfway)
+	default:
 		known.Percent = int(math.Ceil(100 * halfway / float64(s.Total)))
 	}
 	return known
