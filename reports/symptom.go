@@ -43,7 +43,7 @@ func (s Symptom) narrowestCode() string { return cmp.Or(s.Cause, s.Code) }
 // were wrong. If only a few items were then right, chance decides about those, so there is no limit.
 //
 // The halfway limit is a percentage, because the number of items that clients write during a fault differs from run to run.
-// For a few items it is a number, because chance would decide a percentage.
+// After a loss of five items or fewer, the limit is a count, because one more item would change the percentage too much.
 func (s Symptom) Known() KnownSymptom {
 	const factor, margin, nearlyAll = 3, 5, 0.8
 

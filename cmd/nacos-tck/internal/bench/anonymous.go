@@ -16,7 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// access is what a server does with the reads of a client that has no credentials. One refusal shows that it checks logins.
+// access says how a server answers reads without credentials. One refused read shows that the server checks logins.
 type access int
 
 const (

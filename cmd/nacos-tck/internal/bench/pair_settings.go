@@ -90,7 +90,7 @@ func (s secondSettings) check(ctx context.Context, b *fixtures.Target) error {
 		gap, fixtures.AuthenticationProperty)
 }
 
-// adviseOnFirst replaces the advice to log in to the first server, to which --b-login sends no login.
+// adviseOnFirst corrects the advice if the first server requires a login. With --b-login, adding --user would not help.
 func (s secondSettings) adviseOnFirst(err error) error {
 	cause, hasCause := errors.AsType[*fixtures.AddressError](err)
 	if !s.login || !hasCause || !(api.Answer{Status: cause.Status}).IsForbidden() {
