@@ -6,12 +6,13 @@ import (
 	"net"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos"
-	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
@@ -76,6 +77,13 @@ func TestEveryMutantFailsItsInvariant(t *testing.T) {
 		{"a registration resets what an operator has set", "metadata-reset", "metadata", "lost", func(b *B) { b.Metadata.OutlivesRegistration = false }},
 	}
 
+	var renewed atomic.Int32
+	t.Cleanup(func() {
+		if found := renewed.Load(); found > mostRenewedFiles {
+			t.Errorf("expected that at most %d mutants fail the known failures of their first run, found %d", mostRenewedFiles, found)
+		}
+	})
+
 	for _, m := range append(always, testenv.Some(t, others, 2)...) {
 		t.Run(m.name, func(t *testing.T) {
 			t.Parallel()
@@ -92,34 +100,68 @@ func TestEveryMutantFailsItsInvariant(t *testing.T) {
 				return
 			}
 
-			later := simulate(t, servers, shipped(t, m.scenario), func(o *chaos.Options) { o.Seed++ })
-			for _, c := range later.Checks {
-				expectOnlyNewKindsOfLoss(t, c, run, baseline)
+			renewals := renewUntilARunPasses(t, run, func(seed uint64) *reports.Run {
+				return simulate(t, servers, shipped(t, m.scenario), func(o *chaos.Options) { o.Seed = seed })
+			})
+			if renewals > 0 {
+				renewed.Add(1)
 			}
 		})
 	}
 }
 
-// expectOnlyNewKindsOfLoss expects a baseline to excuse a check of another run of the same servers. The exception is a loss or a return
-// of data that the baseline's run has not shown: chance decides whether a later write repairs such data, and no baseline may cover it.
-func expectOnlyNewKindsOfLoss(t *testing.T, c reports.CheckResult, earlier *reports.Run, baseline []reports.Expectation) {
+// Chance decides which writes meet a fault. So a few mutants have symptoms that only some of their runs show, and a user would have to
+// add these to the known failures. All other mutants must pass the known failures of their first run at once.
+const (
+	mostRenewedFiles = 4
+	mostRenewals     = 4
+)
+
+// renewUntilARunPasses repeats a run, and adds its new failures to the known failures as --write-expectations does. It returns how often
+// that was needed. A symptom of an earlier run must never fail again, whatever its count is.
+func renewUntilARunPasses(t *testing.T, first *reports.Run, repeat func(seed uint64) *reports.Run) (renewals int) {
+	t.Helper()
+	file := fixtures.Expectations{Known: chaos.KnownFailures(first, scenario.Shipped(), nil)}
+	earlier := slices.Clone(first.Checks)
+
+	for ; renewals <= mostRenewals; renewals++ {
+		run := repeat(uint64(renewals) + 1)
+		found := newFailures(file.Reports(), run.Checks...)
+		if len(found) == 0 {
+			return renewals
+		}
+
+		t.Logf("new failures: %q", found)
+		for _, c := range run.Checks {
+			expectNoEarlierSymptom(t, c, file.Reports(), earlier)
+		}
+
+		file.Known = append(file.Known, chaos.KnownFailures(run, scenario.Shipped(), file.Known)...)
+		earlier = append(earlier, run.Checks...)
+	}
+
+	t.Errorf("expected a run without new failures after at most %d renewals, found none", mostRenewals)
+	return renewals
+}
+
+// expectNoEarlierSymptom fails the test if the known failures do not excuse a symptom that the same check has had before.
+func expectNoEarlierSymptom(t *testing.T, c reports.CheckResult, known []reports.Expectation, earlier []reports.CheckResult) {
 	t.Helper()
 	if c.Verdict != reports.Fail {
 		return
 	}
 
 	var seen []reports.Symptom
-	for _, e := range earlier.Checks {
+	for _, e := range earlier {
 		if e.ID == c.ID {
-			seen = e.Symptoms
+			seen = append(seen, e.Symptoms...)
 		}
 	}
 
-	for _, s := range reports.Unexcused(c, baseline) {
-		isLoss := s.Code == invariant.Lost || s.Code == invariant.Resurrected
-		wasSeen := slices.ContainsFunc(seen, func(e reports.Symptom) bool { return e.Code == s.Code && e.Case == s.Case })
-		if !isLoss || wasSeen {
-			t.Errorf("%s: expected that the baseline excuses %s, after %v", c.ID, s, seen)
+	for _, s := range reports.Unexcused(c, known) {
+		isSame := func(e reports.Symptom) bool { return e.Code == s.Code && e.Case == s.Case }
+		if slices.ContainsFunc(seen, isSame) {
+			t.Errorf("%s: expected that the known failures excuse %s, after %v", c.ID, s, seen)
 		}
 	}
 }
