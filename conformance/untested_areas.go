@@ -22,7 +22,7 @@ func untestedAreas(run *reports.Run) []reports.Statement {
 
 		// The user has left out other tiers and defects, and a server is not asked for what its line lacks.
 		isOfOtherLine := c.Obstacle == reports.ObstacleRelease
-		if !isLeftOut || c.Unselected || c.Code == engine.NotInTier || c.Code == engine.NotDefects || isOfOtherLine {
+		if !isLeftOut || c.Unselected || isOfOtherTier(c, run.Selection) || c.Code == engine.NotDefects || isOfOtherLine {
 			continue
 		}
 		if reasons[c.Area] == nil {
@@ -42,6 +42,12 @@ func untestedAreas(run *reports.Run) []reports.Statement {
 		return nil
 	}
 	return []reports.Statement{{Topic: "areas-not-tested", Kind: reports.StatementSummary, Text: "Not tested: " + strings.Join(parts, "; ") + "."}}
+}
+
+// isOfOtherTier reads the labels, because a check that does not apply has that reason code in every tier.
+func isOfOtherTier(c reports.CheckResult, selection reports.Selection) bool {
+	hasTier := func(tier string) bool { return slices.Contains(c.Labels, "tier:"+tier) }
+	return len(selection.Tiers) > 0 && !slices.ContainsFunc(selection.Tiers, hasTier)
 }
 
 func titleOfArea(area string) string {
