@@ -66,6 +66,7 @@ func TestWhatAWrittenFailureExcuses(t *testing.T) {
 	late := func(scenario string) reports.CheckResult {
 		return showing("configurations", scenario, "stale", "configurations")
 	}
+	behind := func(name string) reports.CheckResult { return showing("listeners", "partition", "stale", name) }
 	changed := func(scenario string) reports.CheckResult {
 		return showing("unchanged", scenario, "changed", "metadata")
 	}
@@ -81,8 +82,10 @@ func TestWhatAWrittenFailureExcuses(t *testing.T) {
 		"a rollback after a loss":         {few, showing("no-rollback", "partition", "rollback", ""), true},
 		"a late listener after a loss":    {few, showing("listeners", "partition", "stale", invariant.CaseTemporary), true},
 		"a listener that stays behind":    {few, showing("listeners", "partition", "stale", "configurations"), false},
+		"a delay that reaches the end":    {behind(invariant.CaseTemporary), behind("configurations"), true},
 		"a loss after a return":           {back, few, false},
 		"a rollback after a return":       {back, showing("no-rollback", "partition", "rollback", ""), false},
+		"the same loss of fewer items":    {lostOf(6, 40), lostOf(23, 24), false},
 		"a similar part of more items":    {lostOf(15, 22), lostOf(30, 37), true},
 		"nearly all of fewer items":       {lostOf(30, 50), lostOf(29, 30), false},
 		"all items again":                 {all, all, true},
@@ -100,6 +103,34 @@ func TestWhatAWrittenFailureExcuses(t *testing.T) {
 				t.Errorf("%s: expected an excuse: %t, found the new failures %q", name, c.isExcused, found)
 			}
 		}
+	}
+}
+
+// TestEachReasonCodeExcusesOnlyItsMilderForms tries all pairs of codes.
+func TestEachReasonCodeExcusesOnlyItsMilderForms(t *testing.T) {
+	codes := []string{
+		"lost", "resurrected", "missing", "unhealthy", "stale", "not-removed", "empty", "empty-after-start", "not-linearizable", invariant.LoserServed,
+	}
+
+	for _, c := range []struct{ invariant, kind, seen, milder string }{
+		{"subscribers", "grpc-instances", "lost", "missing unhealthy stale not-removed"},
+		{"subscribers", "grpc-instances", "missing", "unhealthy stale"},
+		{"subscribers", "grpc-instances", "unhealthy", ""},
+		{"subscribers", "grpc-instances", "stale", "not-removed"},
+		{"subscribers", "grpc-instances", "not-removed", "stale"},
+		{"configurations", "configurations", "lost", "missing stale not-removed"},
+		{"configurations", "configurations", "resurrected", "not-removed"},
+		{"no-empty-list", "", "empty", "empty-after-start"},
+		{"no-empty-list", "", "empty-after-start", ""},
+		{"compare-and-set", "", "not-linearizable", invariant.LoserServed},
+		{"compare-and-set", "", invariant.LoserServed, ""},
+	} {
+		first := &reports.Run{Checks: []reports.CheckResult{showing(c.invariant, "kill", c.seen, c.kind)}}
+		known := chaos.Baseline(first, scenario.Shipped())
+
+		isNew := func(code string) bool { return len(newFailures(known, showing(c.invariant, "kill", code, c.kind))) > 0 }
+		excused := slices.DeleteFunc(slices.Clone(codes), isNew)
+		NewWithT(t).Expect(excused).To(ConsistOf(append(strings.Fields(c.milder), c.seen)), "after %s of %s", c.seen, c.invariant)
 	}
 }
 

@@ -121,7 +121,7 @@ const (
 // that was needed. A symptom of an earlier run must never fail again, whatever its count is.
 func renewUntilARunPasses(t *testing.T, first *reports.Run, repeat func(seed uint64) *reports.Run) (renewals int) {
 	t.Helper()
-	file := fixtures.Expectations{Known: chaos.KnownFailures(first, scenario.Shipped(), nil)}
+	file := written(t, first, &fixtures.Expectations{})
 	earlier := slices.Clone(first.Checks)
 
 	for ; renewals <= mostRenewals; renewals++ {
@@ -136,7 +136,7 @@ func renewUntilARunPasses(t *testing.T, first *reports.Run, repeat func(seed uin
 			expectNoEarlierSymptom(t, c, file.Reports(), earlier)
 		}
 
-		file.Known = append(file.Known, chaos.KnownFailures(run, scenario.Shipped(), file.Known)...)
+		file = written(t, run, file)
 		earlier = append(earlier, run.Checks...)
 	}
 

@@ -56,9 +56,9 @@ func (s Symptom) Known() KnownSymptom {
 	known.Limit = factor*s.Count + margin
 	halfway := float64(s.Count+s.Total) / 2
 	switch {
-	case s.Total == 0 || isNearlyAll || float64(known.Limit) <= halfway:
+	case s.Total == 0 || isNearlyAll:
 	case s.Count <= margin:
-		known.Limit = int(halfway)
+		known.Limit = min(known.Limit, int(halfway))
 	default:
 		known.Percent = int(math.Ceil(100 * halfway / float64(s.Total)))
 	}
