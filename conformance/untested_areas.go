@@ -20,9 +20,10 @@ func untestedAreas(run *reports.Run) []reports.Statement {
 		isLeftOut := c.Verdict == reports.Inapplicable || c.Verdict == reports.NotRun
 		hasRun[c.Area] = hasRun[c.Area] || !isLeftOut
 
-		// The user has left out other tiers and defects, and a server is not asked for what its line lacks.
+		// The user has left out defects, and other tiers unless --select names the area. A server is not asked for what its line lacks.
 		isOfOtherLine := c.Obstacle == reports.ObstacleRelease
-		if !isLeftOut || c.Unselected || isOfOtherTier(c, run.Selection) || c.Code == engine.NotDefects || isOfOtherLine {
+		isUnwanted := isOfOtherTier(c, run.Selection) && !slices.Contains(run.Selection.Select, c.Area)
+		if !isLeftOut || c.Unselected || isUnwanted || c.Code == engine.NotDefects || isOfOtherLine {
 			continue
 		}
 		if reasons[c.Area] == nil {

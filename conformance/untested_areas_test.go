@@ -18,7 +18,7 @@ func TestOnlyTheSelectedTiersExplainAnUntestedArea(t *testing.T) {
 		{Area: "auth", Labels: complete, Verdict: reports.Inapplicable, Reason: "no cluster"},
 		{Area: "auth", Labels: complete, Verdict: reports.Inapplicable, Reason: "no cluster"},
 		{Area: "ops", Labels: complete, Verdict: reports.Inapplicable, Reason: "no request shows it"},
-		{Area: "ops", Labels: []string{"tier:strict"}, Verdict: reports.NotRun, Code: engine.NotInTier, Reason: "its tier is strict"},
+		{Area: "details", Labels: []string{"tier:strict"}, Verdict: reports.NotRun, Code: engine.NotInTier, Reason: "its tier is strict"},
 	}}
 
 	run.Selection.Tiers = []string{"core"}
@@ -27,4 +27,7 @@ func TestOnlyTheSelectedTiersExplainAnUntestedArea(t *testing.T) {
 	run.Selection.Tiers = []string{"core", "complete"}
 	g.Expect(untestedAreas(run)).To(gomega.ConsistOf(
 		gomega.HaveField("Text", "Not tested: the area auth (no cluster); the area ops (no request shows it).")))
+
+	run.Selection.Select = []string{"details"}
+	g.Expect(untestedAreas(run)).To(gomega.ConsistOf(gomega.HaveField("Text", gomega.ContainSubstring("details (its tier is strict)"))))
 }
