@@ -352,6 +352,9 @@ func TestExpectationsAreWrittenAndMet(t *testing.T) {
 	known := filepath.Join(t.TempDir(), "known.yaml")
 	run(t, "conformance", "--select", quick, "--write-expectations", known).check(t, reports.ExitExpected)
 	run(t, "conformance", "--select", quick, "--expectations", known, "--write-expectations", known).check(t, reports.ExitExpected)
+
+	otherPath := filepath.Dir(known) + "/./" + filepath.Base(known)
+	run(t, "conformance", "--select", quick, "--expectations", otherPath, "--write-expectations", known).check(t, reports.ExitExpected)
 }
 
 func TestLists(t *testing.T) {

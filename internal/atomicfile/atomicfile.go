@@ -68,3 +68,10 @@ func target(path string) string {
 	}
 	return path
 }
+
+// IsSame reports whether two paths lead to one existing file, so that a write to one replaces the other.
+func IsSame(a, b string) bool {
+	first, errA := os.Stat(a)
+	second, errB := os.Stat(b)
+	return errA == nil && errB == nil && os.SameFile(first, second)
+}

@@ -84,7 +84,7 @@ func (f *ResultFlags) CheckFiles() error {
 	if file == "" {
 		return nil
 	}
-	if _, err := os.Stat(file); err == nil && file != f.expectations {
+	if _, err := os.Stat(file); err == nil && !atomicfile.IsSame(file, f.expectations) {
 		return exit.Usage("--write-expectations: expected a file that does not exist, found %s: name another, or give it as --expectations too to renew it", file)
 	}
 	if err := atomicfile.Check(file); err != nil {

@@ -2,7 +2,6 @@ package serve
 
 import (
 	"fmt"
-	"os"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
@@ -37,7 +36,7 @@ func (o *State) checkDump() error {
 	if o.Dump == "" {
 		return nil
 	}
-	if same(o.Seed, o.Dump) {
+	if atomicfile.IsSame(o.Seed, o.Dump) {
 		return exit.Usage("--dump: expected a file beside that of --snapshot, found the same (%s): "+
 			"choose another, so that what you wrote there stays", o.Dump)
 	}
@@ -45,12 +44,6 @@ func (o *State) checkDump() error {
 		return exit.Usage("--dump: expected a file that can be written: %w: choose another", err)
 	}
 	return nil
-}
-
-func same(a, b string) bool {
-	first, errA := os.Stat(a)
-	second, errB := os.Stat(b)
-	return errA == nil && errB == nil && os.SameFile(first, second)
 }
 
 // write writes the dump of a server that has ended, completely or not at all. Only the owner can read it, because it contains
