@@ -146,7 +146,8 @@ func (r *Run) NewChecks() []Statement {
 		return nil
 	}
 	text := fmt.Sprintf("Newer than the expectations file and not passed: %s. New checks change the exit code only after you "+
-		"renew the file with --write-expectations.", number(len(details), "check"))
+		"renew the file with --write-expectations. If you wrote the file yourself and it has no key catalogue, add the line \"format: 2\".",
+		number(len(details), "check"))
 	if more := len(details) - mostDetails; more > 0 {
 		details = append(details[:mostDetails], fmt.Sprintf("and %d more", more))
 	}

@@ -1,4 +1,5 @@
 # The causes of the failures, each confirmed in the source of this version. Paths are those of its package.
+format: 2
 target: nacos-sdk-go 2.3.5
 known:
   - checks: [client.connection.persistent-by-ability.with-ability]

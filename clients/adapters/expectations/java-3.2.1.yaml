@@ -1,4 +1,5 @@
 # The causes of the failures, each confirmed in the source of this version. Paths are those of its package.
+format: 2
 target: nacos-client 3.2.1
 known:
   - checks: [client.discovery.older-list-not-read.grpc]

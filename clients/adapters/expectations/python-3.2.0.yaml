@@ -1,4 +1,5 @@
 # The causes of the failures, each confirmed in the source of this version. Paths are those of its package.
+format: 2
 target: nacos-sdk-python 3.2.0
 known:
   - checks: [client.connection.missing-abilities.grpc]

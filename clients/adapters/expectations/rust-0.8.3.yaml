@@ -1,4 +1,5 @@
 # The causes of the failures, each confirmed in the source of this version. Paths are those of its package.
+format: 2
 target: nacos-sdk-rust 0.8.3
 known:
   - checks: [client.connection.abilities-renewed.grpc, client.connection.persistent-by-ability.without-ability]
