@@ -178,6 +178,10 @@ func (p *process) processorTime() float64 {
 func (p *process) create(command adapter.Command) (err error) {
 	c := &client{core: &core{settings: command, network: p.network, defects: p.Defects, habits: p.Habits, tasks: &p.tasks, crash: p.crash}}
 	c.start(p.ctx)
+	if p.Defects.NeedsAllNames && c.hasUnknownName() {
+		return errors.New("a server has no address")
+	}
+
 	if command.Kind == adapter.Config {
 		c.config = newConfig(c.core, p.HTTP)
 	} else if c.naming, err = newNaming(c.core, p.HTTP); err != nil {

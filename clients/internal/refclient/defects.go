@@ -35,6 +35,7 @@ type Defects struct {
 	StaysOnDroppedServer       bool // stays on a server that the address server no longer lists
 
 	// Outages.
+	NeedsAllNames             bool
 	KnowsOneServer            bool
 	GivesUpConnecting         bool
 	ReconnectsWithoutPause    bool

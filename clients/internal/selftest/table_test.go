@@ -39,6 +39,7 @@ var mutants = []mutant{
 	// Each operation meets each fault.
 	{"connection.skips-dead-server.config", overHTTP, defects{RotatesWithoutRetry: true}, "while one of two servers was down, the call publish failed"},
 	{"connection.skips-unknown-name.naming", overGRPC, defects{KnowsOneServer: true}, "no write had succeeded"},
+	{"connection.skips-unknown-name.naming", overGRPC, defects{NeedsAllNames: true}, "the call create failed"},
 	{"connection.skips-unknown-name.config", overHTTP, defects{RotatesWithoutRetry: true}, "could not be looked up, the call publish failed"},
 	{"connection.skips-unknown-name.cut", overHTTP, defects{StopsBeatsAfterLookUp: true}, "still lost"},
 	{"connection.skips-failing-server.naming", overHTTP, defects{StaysOnFailingServer: true}, "answered 503, the call register failed"},

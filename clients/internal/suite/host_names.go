@@ -15,8 +15,10 @@ import (
 // unknownHost has a label that does not fit into a DNS query, so its look-up fails without a name server.
 var unknownHost = strings.Repeat("x", 64) + ".invalid"
 
-// malformedName matches how Python and OkHttp refuse unknownHost before any look-up. A name that is only unknown gets another error.
-var malformedName = regexp.MustCompile(`(?i)label (empty or )?too long|'idna' codec|invalid URL host`)
+// malformedName matches how Python, OkHttp and libraries that validate their addresses refuse unknownHost before any look-up. A name that
+// is only unknown gets another error, in which "invalid" is the end of unknownHost.
+var malformedName = regexp.MustCompile(
+	`(?i)label (empty or )?too long|'idna' codec|(^|[^.])(invalid|illegal|malformed) (server )?(UR[IL]|host|domain|addr)`)
 
 const (
 	callToLocalhost = "call to localhost"
@@ -92,10 +94,6 @@ func skipsUnknownName(kind adapter.Capability) Verify {
 			return result
 		}
 
-		// A library may validate its addresses, and unknownHost is too long.
-		if create := t.Call("create " + string(kind)); create != nil && create.Answer.Error != "" {
-			return trace.NotApplicable("the client refuses the list with the unknown name: the call %s", create.Problem())
-		}
 		return unlessNameIsRefused(t, findsHealthyServer("while one of two names could not be looked up")(kind)(t))
 	}
 }

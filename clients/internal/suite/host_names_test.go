@@ -11,6 +11,10 @@ func TestOnlyAFailedLookUpIsBlamedOnTheClient(t *testing.T) {
 	for text, fails := range map[string]bool{
 		"encoding with 'idna' codec failed (UnicodeError: label empty or too long)": false,
 		"java.net.UnknownHostException: " + unknownHost:                             true,
+		"Invalid URL host: " + unknownHost:                                          false,
+		"create the client: illegal server address":                                 false,
+		unknownHost + " host not found":                                             true,
+		"the connection is not connected":                                           true,
 		"getaddrinfo ENOTFOUND " + unknownHost:                                      true,
 	} {
 		recording := &trace.Trace{Calls: []*trace.Call{{Answer: adapter.Message{Type: adapter.TypeAnswer, Error: text}}}}
