@@ -49,6 +49,7 @@ known:
       `ListenConfig` drops the callback if the configuration has one already (`clients/config_client/config_client.go:325`).
   - checks: [client.config.notification-during-listen.grpc, client.listeners.adding.config]
     verdict: fail
+    mayPass: true
     reason: >-
       After a listen request, every configuration that the answer does not name is marked as current, also one with a new notification
       (`clients/config_client/config_client.go:474`). A listener that is added during the request is lost too, which shows in some runs only.

@@ -4,8 +4,10 @@ target: nacos-client 1.4.8
 known:
   - checks: [client.connection.skips-unknown-name.config]
     verdict: fail
+    mayPass: true
     reason: >-
       Only a refused connection or a timeout makes the client try the next server. A failed look-up ends the call (`ServerHttpAgent.java:171`).
+      The first server is chosen at random, so this shows in some runs only.
   - checks: [client.discovery.late-listener.listener, client.discovery.late-listener.after-read]
     verdict: fail
     reason: >-

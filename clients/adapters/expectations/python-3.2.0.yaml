@@ -21,6 +21,7 @@ known:
       The table of the types that the client can parse lacks `ConnectResetRequest` (`transport/grpc_util.py:32`).
   - checks: [client.connection.one-replacement.repeated-cuts, client.redo.listeners.repeated-cuts]
     verdict: fail
+    mayPass: true
     reason: >-
       The task for health checks and the task for reconnections both call `reconnect`, without a lock (`transport/rpc_client.py:143` and
       `:168`). This race shows in some runs only.
@@ -78,6 +79,7 @@ known:
       Nothing ends the task that reads the address server (`transport/nacos_server_connector.py:77`).
   - checks: [client.config.changes.quickly, client.config.reads-after-notification.wire]
     verdict: fail
+    mayPass: true
     reason: >-
       After a read, the configuration is marked as current, also if a notification has come meanwhile
       (`config/cache/config_subscribe_manager.py:86`). This race shows in some runs only.

@@ -10,8 +10,18 @@ known:
     verdict: fail
     reason: >-
       The client has no handler for `ConnectResetRequest` (`src/common/remote/grpc/nacos_grpc_connection.rs:329`).
-  - checks: [client.connection.skips-dead-server.naming, client.connection.skips-dead-server.config]
+  - checks: [client.connection.skips-failing-server.naming, client.connection.skips-failing-server.config]
     verdict: fail
+    reason: >-
+      Only a failed health check makes the client leave a server. It checks only an idle connection, and an error counts as activity
+      (`src/common/remote/grpc/nacos_grpc_connection.rs:641` and `:750`).
+  - checks:
+      - client.connection.skips-dead-server.naming
+      - client.connection.skips-dead-server.config
+      - client.connection.skips-unknown-name.naming
+      - client.connection.skips-unknown-name.config
+    verdict: fail
+    mayPass: true
     reason: >-
       By default, the first connection has one attempt (`src/common/remote/grpc/nacos_grpc_connection.rs:468`). The server is chosen at
       random, so this shows in some runs only.
