@@ -73,6 +73,7 @@ known:
       Only a timer renews the token (`src/api/plugin/auth/auth_by_http.rs:39`).
   - checks: [client.auth.login-repeated.later, client.auth.login-repeated.other-server]
     verdict: fail
+    mayPass: true
     reason: >-
       A login asks one server, chosen at random, and is repeated after 30 s (`src/api/plugin/auth/auth_by_http.rs:58`, `mod.rs:112`).
   - checks: [client.listeners.remaining.naming]
