@@ -13,29 +13,15 @@ import (
 
 // untestedAreas returns the line under the verdict for the selected areas in which no check has run.
 func untestedAreas(run *reports.Run) []reports.Statement {
-	reasons := map[string]map[string]int{} // by area
-	hasRun := map[string]bool{}
-
+	byArea := map[string][]reports.CheckResult{}
 	for _, c := range run.Checks {
-		isLeftOut := c.Verdict == reports.Inapplicable || c.Verdict == reports.NotRun
-		hasRun[c.Area] = hasRun[c.Area] || !isLeftOut
-
-		// The user has left out defects, and other tiers unless --select names the area. A server is not asked for what its line lacks.
-		isOfOtherLine := c.Obstacle == reports.ObstacleRelease
-		isUnwanted := isOfOtherTier(c, run.Selection) && !slices.Contains(run.Selection.Select, c.Area)
-		if !isLeftOut || c.Unselected || isUnwanted || c.Code == engine.NotDefects || isOfOtherLine {
-			continue
-		}
-		if reasons[c.Area] == nil {
-			reasons[c.Area] = map[string]int{}
-		}
-		reasons[c.Area][c.Reason]++
+		byArea[c.Area] = append(byArea[c.Area], c)
 	}
 
 	var parts []string
-	for _, area := range slices.Sorted(maps.Keys(reasons)) {
-		if !hasRun[area] {
-			parts = append(parts, fmt.Sprintf("%s (%s)", titleOfArea(area), mostFrequent(reasons[area])))
+	for _, area := range slices.Sorted(maps.Keys(byArea)) {
+		if reasons := reasonsForNotTesting(area, byArea[area], run.Selection); len(reasons) > 0 {
+			parts = append(parts, fmt.Sprintf("%s (%s)", titleOfArea(area), mostFrequent(reasons)))
 		}
 	}
 
@@ -43,6 +29,30 @@ func untestedAreas(run *reports.Run) []reports.Statement {
 		return nil
 	}
 	return []reports.Statement{{Topic: "areas-not-tested", Kind: reports.StatementSummary, Text: "Not tested: " + strings.Join(parts, "; ") + "."}}
+}
+
+// reasonsForNotTesting counts why the selected checks of an area have not run. It returns none if a check has run.
+func reasonsForNotTesting(area string, checks []reports.CheckResult, selection reports.Selection) map[string]int {
+	inSelectedTiers := map[string]int{}
+	inOtherTiers := map[string]int{}
+
+	for _, c := range checks {
+		switch {
+		case c.Verdict != reports.Inapplicable && c.Verdict != reports.NotRun:
+			return nil
+		case c.Unselected, c.Code == engine.NotDefects: // the user has left the check out
+		case c.Obstacle == reports.ObstacleRelease: // a server is not asked for what its line lacks
+		case isOfOtherTier(c, selection):
+			inOtherTiers[c.Reason]++
+		default:
+			inSelectedTiers[c.Reason]++
+		}
+	}
+
+	if len(inSelectedTiers) == 0 && slices.Contains(selection.Select, area) {
+		return inOtherTiers
+	}
+	return inSelectedTiers
 }
 
 // isOfOtherTier reads the labels, because a check that does not apply has that reason code in every tier.

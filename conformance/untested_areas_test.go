@@ -28,6 +28,7 @@ func TestOnlyTheSelectedTiersExplainAnUntestedArea(t *testing.T) {
 	g.Expect(untestedAreas(run)).To(gomega.ConsistOf(
 		gomega.HaveField("Text", "Not tested: the area auth (no cluster); the area ops (no request shows it).")))
 
-	run.Selection.Select = []string{"details"}
-	g.Expect(untestedAreas(run)).To(gomega.ConsistOf(gomega.HaveField("Text", gomega.ContainSubstring("details (its tier is strict)"))))
+	run.Selection = reports.Selection{Tiers: []string{"core"}, Select: []string{"auth", "details"}}
+	g.Expect(untestedAreas(run)).To(gomega.ConsistOf(
+		gomega.HaveField("Text", "Not tested: the area auth (no login); the area details (its tier is strict).")))
 }
