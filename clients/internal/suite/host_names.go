@@ -15,10 +15,11 @@ import (
 // unknownHost has a label that does not fit into a DNS query, so its look-up fails without a name server.
 var unknownHost = strings.Repeat("x", 64) + ".invalid"
 
-// malformedName matches how Python, OkHttp and libraries that validate their addresses refuse unknownHost before any look-up. A name that
-// is only unknown gets another error, in which "invalid" is the end of unknownHost.
-var malformedName = regexp.MustCompile(
-	`(?i)label (empty or )?too long|'idna' codec|(^|[^.])(invalid|illegal|malformed) (server )?(UR[IL]|host|domain|addr)`)
+// A library that validates its addresses refuses unknownHost before any look-up. Only its error tells that from a failed look-up.
+var (
+	malformedName = regexp.MustCompile(`(?i)(label|name).*too long|idna|(invalid|illegal|malformed|not a valid) (server )?(UR[IL]|host|domain|addr)`)
+	failedLookUp  = regexp.MustCompile(`(?i)look ?up|resol(ve|ution)|not ?found|unknown ?host|no such host|not known`)
+)
 
 const (
 	callToLocalhost = "call to localhost"
@@ -100,11 +101,16 @@ func skipsUnknownName(kind adapter.Capability) Verify {
 
 // unlessNameIsRefused returns the result, but no failure of a library that has taken unknownHost for a malformed name.
 func unlessNameIsRefused(t *trace.Trace, result trace.Result) trace.Result {
-	refused := trace.First(t.Calls, func(c *trace.Call) bool { return malformedName.MatchString(c.Answer.Error) })
+	refused := trace.First(t.Calls, refusesName)
 	if refused != nil && result.Failed() {
 		return trace.NotApplicable("the client refuses the long name without a look-up: the call %s", refused.Problem())
 	}
 	return result
+}
+
+func refusesName(c *trace.Call) bool {
+	text := strings.ReplaceAll(c.Answer.Error, ".invalid", "") // the end of unknownHost says nothing about the error
+	return malformedName.MatchString(text) && !failedLookUp.MatchString(text)
 }
 
 func hasRegisteredByName(t *trace.Trace) trace.Result {

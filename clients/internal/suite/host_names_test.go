@@ -15,6 +15,12 @@ func TestOnlyAFailedLookUpIsBlamedOnTheClient(t *testing.T) {
 		"create the client: illegal server address":                                 false,
 		unknownHost + " host not found":                                             true,
 		"the connection is not connected":                                           true,
+		"The label in the input is too long":                                        false,
+		"hostname too long":                                                         false,
+		"idna: invalid label":                                                       false,
+		"not a valid host name":                                                     false,
+		"invalid address " + unknownHost + ": failed to lookup address information": true,
+		"java.lang.IllegalStateException: no connection":                            true,
 		"getaddrinfo ENOTFOUND " + unknownHost:                                      true,
 	} {
 		recording := &trace.Trace{Calls: []*trace.Call{{Answer: adapter.Message{Type: adapter.TypeAnswer, Error: text}}}}
