@@ -17,8 +17,9 @@ var unknownHost = strings.Repeat("x", 64) + ".invalid"
 
 // A library that validates its addresses refuses unknownHost before any look-up. Only its error tells that from a failed look-up.
 var (
-	malformedName = regexp.MustCompile(`(?i)(label|name).*too long|idna|(invalid|illegal|malformed|not a valid) (server )?(UR[IL]|host|domain|addr)`)
-	failedLookUp  = regexp.MustCompile(`(?i)look ?up|resol(ve|ution)|not ?found|unknown ?host|no such host|not known`)
+	malformedName = regexp.MustCompile(`(?i)(label|name)( empty or| in the input is| is)? too long|idna|` +
+		`(invalid|illegal|malformed|not a valid) (server )?(UR[IL]|host|domain|addr)`)
+	failedLookUp = regexp.MustCompile(`(?i)look ?up|resol(ve|ution)|not ?found|unknown ?host|no such host|not known`)
 )
 
 const (

@@ -21,6 +21,7 @@ func TestOnlyAFailedLookUpIsBlamedOnTheClient(t *testing.T) {
 		"not a valid host name":                                                     false,
 		"invalid address " + unknownHost + ": failed to lookup address information": true,
 		"java.lang.IllegalStateException: no connection":                            true,
+		"the request for the namespace public took too long":                        true,
 		"getaddrinfo ENOTFOUND " + unknownHost:                                      true,
 	} {
 		recording := &trace.Trace{Calls: []*trace.Call{{Answer: adapter.Message{Type: adapter.TypeAnswer, Error: text}}}}
