@@ -119,6 +119,7 @@ func TestASnapshotHasAllDataAndGivesACopy(t *testing.T) {
 		g.Expect(s.Save(file)).To(Succeed())
 		read, err := snapshot.Read(file)
 		g.Expect(err).To(Succeed())
+		g.Expect(read.About().Mode).To(Equal("standalone"))
 		copied := take(t, start(t, line, read), capture.Options{})
 		g.Expect(compare.Snapshots(s, copied).Changes).To(BeEmpty())
 	})

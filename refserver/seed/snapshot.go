@@ -20,6 +20,8 @@ type Snapshot struct {
 	Nodes []Node `yaml:"nodes,omitempty"`
 	// Storage is "embedded" or "external", or empty if the first node did not show where it keeps its configurations.
 	Storage string `yaml:"storage,omitempty"`
+	// Mode is "standalone" or "cluster", or empty if the first node did not show how it was started.
+	Mode string `yaml:"mode,omitempty"`
 	// DataKeys is true if the data keys of encrypted configurations were read. Without it, a configuration may have had one.
 	DataKeys bool `yaml:"dataKeys,omitempty"`
 	// OnlyNamespaces are the namespaces that were read, if there may be others.
@@ -34,6 +36,19 @@ type Snapshot struct {
 	// ClientAPIs is empty unless the items were also read as clients read them. Mismatches are the result of that.
 	ClientAPIs []ClientAPI `yaml:"clientAPIs,omitempty"`
 	Mismatches []Mismatch  `yaml:"mismatches,omitempty"`
+	// Replaced is empty unless the file is the backup of a restore. Such a file has only these items, and parts of their services.
+	Replaced []Replaced `yaml:"replaced,omitempty"`
+}
+
+// Replaced is an item that a restore has saved before it overwrote or deleted that item.
+type Replaced struct {
+	Kind      string `yaml:"kind"`
+	Namespace string `yaml:"namespace,omitempty"`
+	Name      string `yaml:"name"`
+	Member    string `yaml:"member,omitempty"`
+	// Deleted is true if the restore was about to delete the item. Otherwise, Written has the new values that are not defaults.
+	Deleted bool              `yaml:"deleted,omitempty"`
+	Written map[string]string `yaml:"written,omitempty"`
 }
 
 // Node is a server that was read.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
@@ -48,7 +49,9 @@ func Take(ctx context.Context, nodes []*fixtures.Target, o Options) (snapshot.Sn
 	about := first.Seed.Snapshot
 	about.Time = start.UTC().Format(time.RFC3339)
 	if snapshot.IsNacos(first.Version()) {
-		about.Storage = storageOf(ctx, nodes[0])
+		deployment := harm.Examine(ctx, []wire.HTTPOptions{nodes[0].HTTPOptions()})
+		about.Storage = storages[deployment.EmbeddedStorage]
+		about.Mode = modes[deployment.Cluster]
 	}
 	about.Disagreements = confirm(ctx, nodes, o, disagreements(all, nodes))
 	for i, other := range all[1:] {
@@ -68,17 +71,11 @@ func Take(ctx context.Context, nodes []*fixtures.Target, o Options) (snapshot.Sn
 	return first, ctx.Err()
 }
 
-// storageOf returns the value of seed.Snapshot.Storage.
-func storageOf(ctx context.Context, node *fixtures.Target) string {
-	switch harm.Examine(ctx, []wire.HTTPOptions{node.HTTPOptions()}).EmbeddedStorage {
-	case harm.Yes:
-		return snapshot.EmbeddedStorage
-	case harm.No:
-		return snapshot.ExternalStorage
-	}
-
-	return ""
-}
+// The values of seed.Snapshot.Storage and seed.Snapshot.Mode.
+var (
+	storages = map[harm.Fact]string{harm.Yes: snapshot.EmbeddedStorage, harm.No: snapshot.ExternalStorage}
+	modes    = map[harm.Fact]string{harm.Yes: members.ClusterMode, harm.No: members.StandaloneMode}
+)
 
 // ReadAll reads the nodes at the same time. If wanted is not nil, it reads only these services and configurations.
 func ReadAll(ctx context.Context, nodes []*fixtures.Target, o Options, wanted map[snapshot.Key]bool) []snapshot.Snapshot {
