@@ -38,6 +38,8 @@ type Options struct {
 	// differences from it that are intended.
 	Baseline *Baseline
 	Accepted []reports.Acceptance
+	// Varying are the properties whose values may differ from Baseline.
+	Varying []fixtures.VaryingProperty
 	// AcceptedFile names the file of Accepted, for the advice in reports. It may be empty.
 	AcceptedFile string
 	// Keep gets the verdicts and the whole answers of the run, and may be nil. With Keep or Baseline, a server that may be discarded also
@@ -180,6 +182,7 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	dropDoubt(&o.Header.Target, o.Source.Target().DoubtNote(), planned)
 	if o.Baseline != nil {
 		o.Header.Baseline = o.Baseline.record(o)
+		o.Header.Statements = append(o.Header.Statements, o.Baseline.file.Statements(varyingOf(o))...)
 	}
 
 	log, err := engine.Run(client.WithQueues(ctx), engine.Session[*fixtures.Target]{

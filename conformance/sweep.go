@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -27,12 +26,10 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 		Excluded: excluded.reason, ExcludedBy: excluded.obstacle, HasConsole: target.Console != "", HasLog: target.SQLErrors != nil,
 		IsStarted: isStarted, MayLeaveData: o.Destructive || isStarted, Forbidden: map[string]string{},
 		IsCluster: isCluster(target, d.shown), Settings: target.Settings, Feature: o.Source.Feature,
-		Answers: o.Keep.answers(), Baseline: o.Baseline.answers(), HasLogin: target.User != "",
+		HasLogin: target.User != "",
 	}
 	options.Subject = subjectOf(o, d, options.IsCluster)
-	if options.Baseline != nil && options.Answers == nil {
-		options.Answers = baseline.New()
-	}
+	options.Answers, options.Baseline = baselinesOf(o, d)
 
 	// A run that stores its report loads all cases, because they show which of the unselected checks apply.
 	options.IsUnselected = o.Sink == nil && options.Answers == nil && !sweep.MayBeSelected(o.Select)

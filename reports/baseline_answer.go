@@ -25,6 +25,8 @@ type AnswerChange struct {
 	// IsOrdinary is true for the ordinary request of a route, and IsOfCaller for that request from another user than the administrator.
 	IsOrdinary bool `json:"ordinary,omitempty"`
 	IsOfCaller bool `json:"ofCaller,omitempty"`
+	// MayVary is true if a property without data of users has another value of the same type.
+	MayVary bool `json:"mayVary,omitempty"`
 	// AgedItem names the data of a case that was read while that data aged.
 	AgedItem string `json:"agedItem,omitempty"`
 	// Inputs are the parameters to which the case gives other values.

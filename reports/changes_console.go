@@ -56,6 +56,7 @@ func (c *console) changes() {
 		c.line("")
 		c.out.WriteString("To repeat a change, add its --select to: " + plaintext.Line(c.run.Command) + "\n")
 		c.wrapped("To accept changes, add "+c.run.acceptFlag()+" to your command. "+afterAccepting, 0)
+		c.offerVarying(parts)
 	}
 	if len(harmless) > 0 && (c.Verbose || len(parts) == 0) {
 		c.harmless(harmless)

@@ -98,6 +98,7 @@ func (e entry) markdown(run *Run) string {
 		item("To accept it", command)
 		item("Warning", e.AlsoAccepted())
 	}
+	item(beforeVarying, e.Varying())
 	return b.String() + "</details>\n\n"
 }
 

@@ -25,7 +25,7 @@ var (
 		"items":   Problem.items, "headline": CheckResult.title,
 		"found": actualText, "known": expectationReason,
 		"drawings": drawingsOf, "legend": (*Overview).legend, "quietLanes": (*Overview).quietLanes,
-		"groups": tally.groups, "shown": tally.shown, "extent": Problem.extent,
+		"groups": tally.groups, "shown": tally.shown, "extent": Problem.extent, "beforeVarying": func() string { return beforeVarying },
 		"codeSuffix": CheckResult.codeSuffix, "needsOverview": needsOverview, "afterAccepting": func() string { return afterAccepting },
 		"firstLine": CheckResult.proof, "capitalize": capitalize, "testClientsNote": func() string { return testClientsNote },
 	}).Parse(reportTemplate))

@@ -4,7 +4,7 @@ package baseline
 
 import (
 	"encoding/json"
-	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -27,6 +27,10 @@ type Answer struct {
 	// IsPage is true for a part of a list, and IsWrite for the answer to a write.
 	IsPage  bool `json:"page,omitempty"`
 	IsWrite bool `json:"write,omitempty"`
+	// HasTagFilter is true for a search by tags.
+	HasTagFilter bool `json:"tagFilter,omitempty"`
+	// Offsets has the hours by which times are ahead of the clock of the server, by property. It lacks the offsets that are unknown.
+	Offsets map[string]float64 `json:"offsets,omitempty"`
 }
 
 // Attempt is what a server has answered in one attempt at a case.
@@ -73,7 +77,7 @@ func (a Answer) operation() string {
 
 func (a Answer) isSame(other Answer) bool {
 	return a.Outcome == other.Outcome && a.status() == other.status() && string(a.Body) == string(other.Body) &&
-		fmt.Sprint(a.Header) == fmt.Sprint(other.Header)
+		maps.Equal(a.Header, other.Header) && maps.Equal(a.Offsets, other.Offsets)
 }
 
 // headerPrefix begins the paths of the facts about headers.
@@ -81,7 +85,7 @@ const headerPrefix = "header "
 
 // facts returns all facts of the answer, and the names of the entries of each list in their order. With onlyCounts, the entries of lists
 // have no names and no content.
-func (a Answer) facts(onlyCounts bool) (facts compare.Facts, orders map[string][]string) {
+func (f *File) facts(a Answer, onlyCounts bool) (facts compare.Facts, orders map[string][]string) {
 	orders = map[string][]string{}
 	entry := func(list string, index int, entry any) (string, compare.Detail) {
 		if onlyCounts {
@@ -96,9 +100,12 @@ func (a Answer) facts(onlyCounts bool) (facts compare.Facts, orders map[string][
 		return name, compare.Whole
 	}
 
-	facts = compare.Flatten(compare.Decode(string(a.Body)), compare.Rules{
+	rows := f.Rules.masksFor(a)
+	facts = compare.Flatten(f.withoutMarked(a), compare.Rules{
 		Entry: entry, CountsObjects: true,
-		Value: func(_, name string, value any) (string, bool) { return string(encode(equivalent(name, value))), true },
+		Value: func(_, name string, value any) (string, bool) {
+			return string(encode(rows.equivalent(name, value))), true
+		},
 	})
 	for name, value := range a.Header {
 		facts[headerPrefix+name] = strconv.Quote(value)

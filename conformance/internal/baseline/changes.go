@@ -39,6 +39,8 @@ type Change struct {
 	hidesReads bool
 	// isBlocked is true if one of the servers has not created the data of the case.
 	isBlocked bool
+	// shifted is the name of a time that has moved against the clock of the server.
+	shifted string
 }
 
 // Detail returns the change with its values.
@@ -89,7 +91,7 @@ func (f *File) Changes(old Case, attempts []Attempt) []Change {
 			return at < 0 || (earlier[at].New != c.New && f.mayAgreeByChance(c))
 		})
 	}
-	return all
+	return f.alsoInEdition1(all, old, attempts)
 }
 
 // mayAgreeByChance reports whether the baseline may show only by chance no variation in the subject of a change. That is so for a value
@@ -148,8 +150,8 @@ func (f *File) betweenAnswers(old, now Answer) (all []Change) {
 	}
 
 	onlyCounts := f.isArbitraryPart(old)
-	oldFacts, oldOrders := old.facts(onlyCounts)
-	facts, orders := now.facts(onlyCounts)
+	oldFacts, oldOrders := f.facts(old, onlyCounts)
+	facts, orders := f.facts(now, onlyCounts)
 
 	// Another status explains all other differences of an answer.
 	if c, differs := statusChange(old, now, oldFacts, facts); differs {
@@ -159,6 +161,7 @@ func (f *File) betweenAnswers(old, now Answer) (all []Change) {
 	for _, d := range compare.Differences(facts, oldFacts) {
 		all = append(all, changeOf(d, now))
 	}
+	all = append(all, f.shifts(old, now)...)
 
 	for _, list := range slices.Sorted(maps.Keys(oldOrders)) {
 		was, is := oldOrders[list], orders[list]
@@ -172,19 +175,11 @@ func (f *File) betweenAnswers(old, now Answer) (all []Change) {
 	return all
 }
 
-// isUnordered reports whether a list of a route has no fixed order. The empty path stands for any list.
-func (f *File) isUnordered(a Answer, list string) bool {
-	if withoutOrderBy.MatchString(a.operation()) {
-		return true
-	}
-
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if list == "" {
-		return f.Unordered.hasRoute(a)
-	}
-	return f.Unordered.has(a, list)
-}
+// codeProperties have the code of a success or an error, and textProperties its wording.
+var (
+	codeProperties = []string{"code", "errorCode", "resultCode"}
+	textProperties = []string{"message", "error", "data", headerPrefix + "Content-Type"}
+)
 
 // outcomePath is the path of a change that neither the status nor a code shows.
 const outcomePath = "the outcome"

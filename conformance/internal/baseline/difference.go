@@ -1,6 +1,8 @@
 package baseline
 
 import (
+	"cmp"
+
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -22,8 +24,9 @@ func (c Change) Difference() reports.Difference {
 	return reports.Difference{
 		Cause: c.Cause, Detail: c.Detail(), Before: c.Before.String(), After: c.After.String(),
 		Answer: &reports.AnswerChange{
-			Operation: c.After.operation(), Part: parts[c.Kind], Path: path, Property: compare.PropertyOf(general(c.Path)),
+			Operation: c.After.operation(), Part: parts[c.Kind], Path: path, Property: cmp.Or(c.shifted, compare.PropertyOf(general(c.Path))),
 			Before: c.Before.side(c.Old), After: c.After.side(c.New), IsWrite: c.After.IsWrite, IsBlocked: c.isBlocked,
+			MayVary: c.mayVary(),
 		},
 	}
 }

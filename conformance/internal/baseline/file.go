@@ -23,7 +23,7 @@ import (
 // FileName is the name of a baseline in the directory of its run.
 const FileName = "baseline.json.gz"
 
-// format is the version of the file. It changes if Reader writes answers in another form, and Read must then convert the older ones.
+// format is the version of the file. A change of the masks needs only a new edition of the Rules.
 const format = 1
 
 const (
@@ -36,6 +36,8 @@ type File struct {
 	Format int            `json:"format"`
 	Tool   reports.Tool   `json:"tool"`
 	Target reports.Target `json:"target"`
+	// Rules say how the answers were read. Files up to release 0.7.0 lack them.
+	Rules Rules `json:"rules"`
 	// Line is the release line that the server was tested against.
 	Line      string            `json:"line"`
 	Start     time.Time         `json:"start"`
@@ -52,7 +54,12 @@ type File struct {
 	Unordered set `json:"unordered"`
 	Sampled   set `json:"sampled"`
 
-	mu sync.Mutex
+	mu    *sync.Mutex
+	clock *clock
+	// marked has the properties that the user has marked as varying.
+	marked []Varying
+	// inEdition1 is nil unless release 0.6.0 has written the file.
+	inEdition1 *File
 	// varying has the properties that the two attempts at any case disagree on.
 	varying func() set
 }
@@ -70,6 +77,9 @@ type Case struct {
 // New returns a baseline without answers.
 func New() *File {
 	f := &File{Format: format, Verdicts: map[string]reports.Verdict{}, Cases: map[string]Case{}, Unordered: set{}, Sampled: set{}}
+	f.Rules = Rules{Edition: currentEdition}
+	f.mu = &sync.Mutex{}
+	f.clock = &clock{}
 	f.varying = sync.OnceValue(f.findVarying)
 	return f
 }
@@ -138,6 +148,7 @@ func Read(path string) (*File, error) {
 
 	f := New()
 	f.Format = 0
+	f.Rules = Rules{}
 	unzipped, err := gzip.NewReader(file)
 	if err == nil {
 		err = decode(inputfile.Limit(unzipped, name, largestContent), f)
@@ -147,11 +158,16 @@ func Read(path string) (*File, error) {
 	case f.Format > format:
 		return nil, fmt.Errorf("expected a baseline of format %d, found format %d in %s: use nacos-tck %s or later, or %s",
 			format, f.Format, name, f.Tool.Version, remedy)
+	case f.Rules.Edition > currentEdition:
+		return nil, fmt.Errorf("expected a baseline with rules up to edition %d, found edition %d in %s: use nacos-tck %s or later, or %s",
+			currentEdition, f.Rules.Edition, name, f.Tool.Version, remedy)
 	case err != nil && isArchive(name):
 		return nil, fmt.Errorf("expected the directory of an earlier run, found the archive %s: unpack it, and name the directory with %s", name, FileName)
 	case err != nil:
 		return nil, fmt.Errorf("expected the %s of a run, found another or a damaged file in %s (%w): %s", FileName, name, err, remedy)
 	}
+
+	f.inferRules()
 	return f, nil
 }
 
@@ -164,7 +180,7 @@ func decode(from io.Reader, f *File) error {
 		return err
 	}
 
-	if f.Format < 1 || f.Line == "" || len(f.Verdicts)+len(f.Cases) == 0 {
+	if f.Format < 1 || f.Rules.Edition < 0 || f.Line == "" || len(f.Verdicts)+len(f.Cases) == 0 {
 		return errors.New("it has no results")
 	}
 	for id, c := range f.Cases {

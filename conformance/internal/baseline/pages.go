@@ -15,14 +15,16 @@ func (f *File) isArbitraryPart(a Answer) bool {
 	}
 
 	page, entries := pageIn(decodeJSON(string(a.Body)))
-	return page["totalCount"] != json.Number(strconv.Itoa(len(entries)))
+	isPartial := page["totalCount"] != json.Number(strconv.Itoa(len(entries)))
+	rows := f.Rules.masksFor(a)
+	return rows.has(allPages) || (isPartial && rows.has(partialPages))
 }
 
 // answersOf returns the answers of an attempt. The first page of a list without a fixed order gets the entries of all pages, because
 // together those pages must show each entry once.
 func (f *File) answersOf(attempt Attempt) []Answer {
 	answers := attempt.answers()
-	if len(attempt.Reads) == 0 || !f.isArbitraryPart(attempt.Answer) {
+	if len(attempt.Reads) == 0 || !f.isArbitraryPart(attempt.Answer) || f.Rules.masksFor(attempt.Answer).has(allPages) {
 		return answers
 	}
 

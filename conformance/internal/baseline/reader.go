@@ -2,23 +2,20 @@ package baseline
 
 import (
 	"encoding/json"
-	"fmt"
-	"maps"
-	"math"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/goccy/go-yaml"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
-	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // Reader makes the Answer for a response.
 type Reader struct {
+	// For is the baseline that gets the answer, and whose rules apply. Nil stands for a new baseline.
+	For *File
 	// Route is the id of the route.
 	Route string
 	// Names replaces the random names of the attempt by {id}, {space} and {address}.
@@ -28,9 +25,11 @@ type Reader struct {
 	// IsAboutServer is true for a route that describes the whole server. ShowsOthers is true if lists also have data of other users.
 	IsAboutServer, ShowsOthers bool
 	IsPage, IsWrite            bool
+	// HasTagFilter is true for a search by tags.
+	HasTagFilter bool
 	// Entries says which entries of lists count.
 	Entries Entries
-	// HasOtherSettings is true for a further server. It gets too few requests to show which lists have an order, so its lists are sorted.
+	// HasOtherSettings is true for a further server.
 	HasOtherSettings bool
 	// Before has the times and ids that the same read has shown before a write, or is nil.
 	Before Marks
@@ -45,42 +44,57 @@ const (
 	AllEntries                    // only for a server without other users
 )
 
-// comparedHeaders are the headers that clients read. Others depend on proxies, or have secrets.
+// comparedHeaders are the headers that clients read.
 var comparedHeaders = []string{"Content-Type", "Config-Type", "Content-Md5", "Isbeta", "Vipserver-Tag", "Encrypted-Data-Key"}
 
 // Read returns the answer, and its times and ids for the Reader of a later answer.
 func (r Reader) Read(response api.Answer, header map[string]string) (Answer, Marks) {
 	a := Answer{
 		Route: r.Route, Outcome: compare.OutcomeOf(response, compare.Decode(response.Body), r.IsWrite),
-		Status: response.Status, Type: response.Type, IsPage: r.IsPage, IsWrite: r.IsWrite,
+		Status: response.Status, Type: response.Type, IsPage: r.IsPage, IsWrite: r.IsWrite, HasTagFilter: r.HasTagFilter,
 	}
 	if a.Outcome == compare.Unanswered {
 		return a, nil
 	}
 
-	for _, name := range comparedHeaders {
-		if value, exists := header[name]; exists {
+	m := r.maskerFor(a, header)
+	for name, value := range header {
+		if slices.Contains(comparedHeaders, name) || !m.masks.has(otherHeaders) {
 			a.Header = setIn(a.Header, name, r.Names.Replace(value))
 		}
 	}
 
-	m := &masker{reader: r, isError: a.Outcome != compare.Accepted, now: time.Now(), marks: Marks{}}
-	a.Body = encode(m.value("", "", r.decode(response.Body)))
+	a.Body = encode(m.value("", "", r.decode(response.Body, m.masks)))
+	a.Offsets = m.offsets
 	return a, m.marks
 }
 
-func setIn(values map[string]string, key, value string) map[string]string {
+func (r Reader) maskerFor(a Answer, header map[string]string) *masker {
+	file := r.For
+	if file == nil {
+		file = New()
+	}
+
+	m := &masker{reader: r, isError: a.Outcome != compare.Accepted, now: time.Now(), marks: Marks{}}
+	m.masks = slices.DeleteFunc(file.Rules.masksFor(a), func(row *mask) bool { return row.when != nil && !row.when(m) })
+	if m.masks.has(serverClock) {
+		m.serverTime = file.clock.read(header)
+	}
+	return m
+}
+
+func setIn[V any](values map[string]V, key string, value V) map[string]V {
 	if values == nil {
-		values = map[string]string{}
+		values = map[string]V{}
 	}
 	values[key] = value
 	return values
 }
 
 // decode returns the value of a body, without the random names. Numbers keep all their digits.
-func (r Reader) decode(body string) any {
+func (r Reader) decode(body string, rows maskList) any {
 	if files, isArchive := compare.Unzip(body); isArchive {
-		return map[string]any{"files": r.decodeFiles(files)}
+		return map[string]any{"files": r.decodeFiles(files, rows)}
 	}
 
 	body = r.Names.Replace(body)
@@ -98,7 +112,7 @@ func decodeJSON(text string) (value any) {
 }
 
 // decodeFiles returns the files of an export that belong to the attempt.
-func (r Reader) decodeFiles(files map[string]string) map[string]any {
+func (r Reader) decodeFiles(files map[string]string, rows maskList) map[string]any {
 	decoded := map[string]any{}
 	for name, content := range files {
 		name = r.Names.Replace(name)
@@ -106,13 +120,15 @@ func (r Reader) decodeFiles(files map[string]string) map[string]any {
 		isOwn := mentionsAttempt(name) || (r.Entries == AllEntries && !strings.HasPrefix(name, ".meta"))
 
 		switch {
-		case isOwn:
+		case isOwn || !rows.has(filesOfOthers):
 			decoded[name] = content
 		case name == ".metadata.yml":
 			decoded[name] = decodeMetadata(content)
 		case name == ".meta.yml": // a line for each configuration
 			lines := slices.DeleteFunc(strings.Fields(content), func(line string) bool { return !mentionsAttempt(line) })
-			slices.Sort(lines)
+			if rows.has(exportIndex) {
+				slices.Sort(lines)
+			}
 			decoded[name] = strings.Join(lines, "\n")
 		case !r.ShowsOthers:
 			decoded[ofOthers] = ""
@@ -140,168 +156,4 @@ const ofOthers = "{data of others}"
 
 func mentionsAttempt(text string) bool {
 	return strings.Contains(text, "{id}") || strings.Contains(text, "{ID}") || strings.Contains(text, "{address}")
-}
-
-// masker replaces the values of one answer that differ between any two attempts.
-type masker struct {
-	reader  Reader
-	isError bool
-	now     time.Time
-	marks   Marks
-}
-
-// value returns a value without secrets and without what varies. The path tells it from the other values of the answer.
-func (m *masker) value(path, name string, value any) any {
-	switch value := value.(type) {
-	case map[string]any:
-		return m.object(path, value)
-	case []any:
-		return m.list(path, value)
-	case json.Number:
-		if m.reader.ShowsOthers && slices.Contains(totals, name) {
-			return withoutValue(value)
-		}
-		if m.reader.HasOtherSettings && name == "tokenTtl" {
-			return roundedLifetime(value)
-		}
-		return canonical(value)
-	case string:
-		return m.text(name, value)
-	}
-	return value
-}
-
-// roundedLifetime rounds up to half an hour, because a server that caches tokens answers with the seconds that are left.
-func roundedLifetime(seconds json.Number) float64 {
-	const unit = 1800
-	value, _ := seconds.Float64() // a number that is too large becomes infinite
-	return min(math.Ceil(value/unit)*unit, math.MaxInt64)
-}
-
-// totals count the data of others, if a list shows that.
-var totals = []string{"count", "totalCount", "pagesAvailable"}
-
-// usages count the configurations of a namespace or a group.
-var usages = []string{"configCount", "usage"}
-
-// isScopeOfAttempt reports whether an object describes a namespace or a group that only the attempt uses.
-func isScopeOfAttempt(object map[string]any) bool {
-	return mentionsAttempt(fmt.Sprint(object["namespace"], object["namespaceId"], object["tenant"], object["group"], object["groupName"]))
-}
-
-// canonical writes 1.0 as 1.
-func canonical(number json.Number) json.Number {
-	value, err := number.Float64()
-	if err != nil || !strings.ContainsAny(string(number), ".eE") {
-		return number
-	}
-	return json.Number(strconv.FormatFloat(value, 'f', -1, 64))
-}
-
-func (m *masker) object(path string, object map[string]any) map[string]any {
-	masked := make(map[string]any, len(object))
-	var earlier []namedTime
-
-	for _, name := range slices.Sorted(maps.Keys(object)) {
-		value, inner := object[name], path+"."+name
-		moment, isTime := m.timeOf(value)
-		id, isID := rowID(name, value)
-		key := maskText(name)
-
-		switch {
-		case m.reader.IsAboutServer && key != name && strings.Contains(key, connection): // a connection of any client
-		case m.isNamespaceOfOthers(path, value):
-		case slices.Contains(usages, name) && !isScopeOfAttempt(object) && m.reader.Entries != AllEntries:
-			masked[key] = withoutValue(value)
-		case isVarying(m.reader, name), name == "port" && masked["ip"] == anyHost: // the system chooses the port of a client
-			masked[key] = withoutValue(value)
-		case isTime && m.reader.IsAboutServer:
-			masked[key] = "{time}"
-		case isTime:
-			masked[key] = m.relateTime(inner, moment, earlier)
-			earlier = append(earlier, namedTime{name, moment.at})
-		case isID:
-			masked[key] = m.relateID(inner, id)
-		default:
-			masked[key] = m.value(inner, name, value)
-		}
-	}
-	return masked
-}
-
-// isNamespaceOfOthers is for the search for services, whose answer has a property for each namespace of the server.
-func (m *masker) isNamespaceOfOthers(parent string, value any) bool {
-	_, isList := value.([]any)
-	return m.reader.ShowsOthers && isList && strings.HasSuffix(parent, "services") && !mentionsAttempt(string(encode(value)))
-}
-
-func (m *masker) list(path string, list []any) []any {
-	masked := []any{}
-	hasOthers := false
-
-	for _, entry := range list {
-		if m.isOfOthers(entry) {
-			hasOthers = true
-			continue
-		}
-		masked = append(masked, m.value(compare.EntryPath(path, compare.Identify(entry)), "", entry))
-	}
-
-	// Nothing orders the lists about the whole server.
-	if m.reader.IsAboutServer || m.reader.HasOtherSettings {
-		slices.SortFunc(masked, func(a, b any) int { return strings.Compare(string(encode(a)), string(encode(b))) })
-	}
-	if m.reader.HasOtherSettings { // a value that varies must not change the order of names
-		slices.SortStableFunc(masked, func(a, b any) int { return strings.Compare(compare.Identify(a), compare.Identify(b)) })
-	}
-
-	if hasOthers && !m.reader.ShowsOthers && !m.reader.IsAboutServer {
-		masked = append(masked, ofOthers)
-	}
-	return masked
-}
-
-// itemProperties are those that only the entries for stored items have.
-var itemProperties = []string{"dataId", "username", "role", "namespace", "serviceName", "groupName"}
-
-func (m *masker) isOfOthers(entry any) bool {
-	if m.reader.Entries == AllEntries || (m.reader.Entries == BuiltInEntries && m.isBuiltIn(entry)) {
-		return false
-	}
-
-	object, isObject := entry.(map[string]any)
-	isItem := slices.ContainsFunc(itemProperties, func(name string) bool { return object[name] != nil })
-	isName := !isObject && m.reader.ShowsOthers
-	return (isItem || isName) && !mentionsAttempt(string(encode(entry)))
-}
-
-func (m *masker) isBuiltIn(entry any) bool {
-	const adminRole = "ROLE_ADMIN"
-	object, isObject := entry.(map[string]any)
-	if !isObject {
-		return entry == adminRole
-	}
-
-	isAdministrator := object["username"] == m.reader.User && (object["role"] == nil || object["role"] == adminRole)
-	return isAdministrator || object["namespace"] == "" || object["namespace"] == api.DefaultNamespace
-}
-
-func (m *masker) text(name, text string) any {
-	const longest = 600
-	// The content and its key are those of the attempt, because entries of others are gone.
-	isSecret := text != "" && redact.IsSecretName(name) && name != "content" && name != "encryptedDataKey"
-
-	switch {
-	case isSecret:
-		return redact.Mask
-	case text != "" && text == m.reader.User && (strings.HasSuffix(name, "User") || (name == "username" && m.reader.Entries == BuiltInEntries)):
-		return "{user}"
-	case strings.HasPrefix(text, `{"`) && json.Valid([]byte(text)):
-		return compare.Abbreviate(string(encode(m.value("."+name+"[]", name, decodeJSON(text)))), longest)
-	case m.isError: // the text of an exception can have the address of a database
-		text = redact.Command(text)
-	case m.reader.IsAboutServer:
-		text = maskFigures(maskText(text))
-	}
-	return compare.Abbreviate(maskText(text), longest)
 }

@@ -63,7 +63,7 @@ func usualValue(values []string) string {
 func (f *File) newFacts(changes []Change, attempt Attempt) map[location]string {
 	all := map[location]string{}
 	for i, answer := range f.answersOf(attempt) {
-		facts, orders := answer.facts(f.isArbitraryPart(answer))
+		facts, orders := f.facts(answer, f.isArbitraryPart(answer))
 		addContent := func(prefix string) {
 			for path, value := range facts {
 				if strings.HasPrefix(path, prefix) && f.isFixed(answer, path, value) {
@@ -81,6 +81,8 @@ func (f *File) newFacts(changes []Change, attempt Attempt) map[location]string {
 				addContent("")
 			case c.Kind == OfOrder:
 				all[location{i, c.Path}] = strings.Join(orders[c.Path], ", ")
+			case c.shifted != "":
+				all[location{i, c.Path}] = describeOffset(answer.Offsets[c.shifted])
 			case !exists:
 				all[location{i, c.Path}] = "absent"
 			default:

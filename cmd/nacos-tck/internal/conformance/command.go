@@ -128,6 +128,7 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 		code, err := f.test(c, conformance.Options{
 			Options: options, Source: servers.Source, SDK: nacossdk.SDK{}, Expectations: known.Reports(), Catalogue: known.Catalogue,
 			OneWay: f.oneWay, Sweep: true, Baseline: baseline, Accepted: known.Acceptances(), AcceptedFile: c.Flag("expectations").Value.String(),
+			Varying: known.Varying,
 		}, known)
 		return cmp.Or(err, exit.With(code, nil))
 	})

@@ -1,0 +1,41 @@
+package reports
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+)
+
+// beforeVarying introduces the text of Varying.
+const beforeVarying = "If the value varies between two starts of one build, allow any value in the expectations file, with a reason"
+
+// Varying returns the line of an expectations file that marks the changed properties of the entry as varying, or "".
+func (e entry) Varying() string {
+	candidates := slices.DeleteFunc(slices.Clone(e.Differences), func(d checkDifference) bool { return !d.Fails || !d.answer().MayVary })
+	if len(candidates) == 0 {
+		return ""
+	}
+
+	var items []string
+	for _, property := range valuesOf(candidates, func(d checkDifference) string { return d.Answer.Property }) {
+		own := slices.DeleteFunc(slices.Clone(candidates), func(d checkDifference) bool { return d.Answer.Property != property })
+		operations := valuesOf(own, func(d checkDifference) string { return d.Answer.Operation })
+		items = append(items, fmt.Sprintf(`{property: %q, operations: [%s], reason: ""}`, property, strings.Join(operations, ", ")))
+	}
+	return plaintext.Line("varying: [" + strings.Join(items, ", ") + "]")
+}
+
+// offerVarying prints the advice for the first entry that it fits.
+func (c *console) offerVarying(parts []part) {
+	for _, p := range parts {
+		for _, e := range p.Entries {
+			if line := e.Varying(); line != "" {
+				c.wrapped(fmt.Sprintf("Change %d: %s:", e.Number, beforeVarying), 0)
+				c.out.WriteString("    " + line + "\n")
+				return
+			}
+		}
+	}
+}
