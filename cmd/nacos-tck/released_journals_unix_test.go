@@ -72,7 +72,7 @@ func TestReleasedRecordOfACopyLetsItCatchUp(t *testing.T) {
 
 		stored, err := os.ReadFile(filepath.Join(dir, "record.json"))
 		g.Expect(err).To(Succeed())
-		record := strings.ReplaceAll(string(stored), "127.0.0.1:28011", address)
+		record := strings.NewReplacer("127.0.0.1:28011", address, "127.0.0.1:22011", address).Replace(string(stored))
 		g.Expect(os.WriteFile(filepath.Join(ownJournals(t, "copies"), "record.json"), []byte(record), 0o600)).To(Succeed())
 
 		caughtUp := run(t, "snapshot", "restore", filepath.Join(dir, "later.yaml"), "--target", address, "--catch-up", "--apply")

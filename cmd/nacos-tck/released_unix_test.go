@@ -46,6 +46,10 @@ var releases = []released{
 		commit: "372bf5b1", catalogue: 2908,
 		items: []string{"baseline", "chaos", "chaos-failed", "copy", "known.yaml", "snapshots", "upgrade"},
 	},
+	{
+		commit: "f7fec1f0", catalogue: 2973,
+		items: []string{"baseline", "chaos", "chaos-failed", "copy", "known.yaml", "old-data", "snapshots", "upgrade"},
+	},
 }
 
 // eachRelease runs a subtest for each release.
