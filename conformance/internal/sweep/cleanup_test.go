@@ -9,6 +9,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
@@ -30,14 +32,14 @@ func TestDestructiveRunLeavesTheServerAsItWas(t *testing.T) {
 	for _, line := range lines {
 		t.Run(line, func(t *testing.T) {
 			s := fullSweep(line)
-			var cases []*testCase
-			for _, byCheck := range []map[string][]*testCase{s.byCheck, s.unjudged()} {
+			var cases []*testcase.Case
+			for _, byCheck := range []map[string][]*testcase.Case{s.standard.ByCheck, s.standard.Unjudged()} {
 				for _, check := range slices.Sorted(maps.Keys(byCheck)) {
 					cases = append(cases, byCheck[check]...)
 				}
 			}
-			cases = slices.DeleteFunc(cases, func(c *testCase) bool {
-				addsNoWrite := c.isStrict || (!c.route.IsWrite() && c.isVariation && c.subject == nil)
+			cases = slices.DeleteFunc(cases, func(c *testcase.Case) bool {
+				addsNoWrite := c.Expects == testcase.SameWording || (!c.Route.IsWrite() && c.Input == testcase.Variation && c.ForAllSteps == nil)
 				return addsNoWrite || (testing.Short() && random.IntN(30) > 0)
 			})
 
@@ -46,11 +48,11 @@ func TestDestructiveRunLeavesTheServerAsItWas(t *testing.T) {
 	}
 }
 
-func checkStateAfterCases(t *testing.T, s *Sweep, line string, cases []*testCase) {
+func checkStateAfterCases(t *testing.T, s *Sweep, line string, cases []*testcase.Case) {
 	target, server := protected.StartServer(t, line)
 	other := s.newRun(target) // a run that goes on, with similar names
-	defer other.closeClients()
-	other.newAttempt(false).create(t.Context(), s.parse([]string{
+	defer other.CloseClients()
+	other.NewAttempt(send.BriefWaits).Create(t.Context(), s.line.Parse([]string{
 		"publish", "publish namespace=public", "publish namespace= group=DEFAULT_GROUP dataId=tck-c_billing", "create-namespace",
 		"create-user username={holder}", "create-role role={heldRole}", "create-permission", "register namespace=public ephemeral=false",
 	}))
@@ -58,7 +60,7 @@ func checkStateAfterCases(t *testing.T, s *Sweep, line string, cases []*testCase
 
 	target.Undo = undo.NewLog(t.Name())
 	cleaner := fixtures.NewCleaner(t.Context(), 0, target)
-	observe(t, s, target, cases, false)
+	observe(t, s, target, cases, send.BriefWaits)
 	cleanup := cleaner.Finish()
 	for _, failure := range cleanup.Failures() {
 		t.Error(failure)
@@ -100,10 +102,10 @@ func TestAServiceInABlankNamespaceIsListed(t *testing.T) {
 			target, _ := protected.StartServer(t, "2.5")
 			target.Undo = undo.NewLog(t.Name())
 			run := s.newRun(target)
-			defer run.closeClients()
+			defer run.CloseClients()
 
 			acknowledged := api.Answer{Status: http.StatusOK, Body: "ok"}
-			run.newAttempt(false).countRemains(s.steps["deregister-persistent"], map[string]string{"namespace": namespace}, acknowledged)
+			run.NewAttempt(send.BriefWaits).CountRemains(s.line.Steps["deregister-persistent"], map[string]string{"namespace": namespace}, acknowledged)
 
 			remains := target.Undo.Close(t.Context(), undo.Options{})
 			if found := remains.Expiring[undo.EmptyServices]; found != expected {

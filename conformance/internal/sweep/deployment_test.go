@@ -10,14 +10,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 )
 
-func TestEachSettingHasARow(t *testing.T) {
-	for _, name := range fixtures.SettingNames() {
-		if _, hasRow := affectedBy[name]; !hasRow && name != fixtures.FunctionMode {
-			t.Errorf("expected a row for the setting %s in affectedBy", name)
-		}
-	}
-}
-
 func TestDeploymentLeavesOutOnlyWhatItAffects(t *testing.T) {
 	const (
 		overHTTP   = "register.v2 in its ordinary form"
@@ -31,7 +23,7 @@ func TestDeploymentLeavesOutOnlyWhatItAffects(t *testing.T) {
 		return Options{Settings: fixtures.Settings{Changed: map[string]string{name: "false"}}}
 	}
 
-	cases := standardOf("2.5").casesByID()
+	cases := standardOf("2.5").CasesByID()
 
 	for name, test := range map[string]struct {
 		options       Options
@@ -50,10 +42,10 @@ func TestDeploymentLeavesOutOnlyWhatItAffects(t *testing.T) {
 		test.options.Subject.Release = "2.5"
 		s := New(test.options)
 
-		if reason := s.obstacleTo(cases[test.sent]); reason != "" {
+		if reason := s.deployment.ObstacleTo(cases[test.sent]); reason != "" {
 			t.Errorf("%s: %s is left out: %s", name, test.sent, reason)
 		}
-		if test.leftOut != "" && s.obstacleTo(cases[test.leftOut]) == "" {
+		if test.leftOut != "" && s.deployment.ObstacleTo(cases[test.leftOut]) == "" {
 			t.Errorf("%s: %s is sent", name, test.leftOut)
 		}
 	}
@@ -63,7 +55,7 @@ func TestDeploymentLeavesOutOnlyWhatItAffects(t *testing.T) {
 func TestNoQuotaIsSetWithoutAGroup(t *testing.T) {
 	for line, variant := range map[string]string{"2.5": "v1", "3.0": "v3"} {
 		s := fullSweep(line)
-		s.Answers = baseline.New()
+		s.options.Answers = baseline.New()
 
 		cases := slices.Concat(s.casesOf("config.sweep.set-group-capacity."+variant), s.casesOf("config.sweep.harmful.set-group-capacity-"+variant))
 		if len(cases) == 0 {
@@ -71,9 +63,9 @@ func TestNoQuotaIsSetWithoutAGroup(t *testing.T) {
 		}
 
 		for _, c := range cases {
-			fields := c.route.Request(c.subject.And(c.with).And(c.broken)).FieldsIn("")
-			if strings.TrimSpace(fields[c.route.NameOf("group")]) == "" {
-				t.Errorf("line %s has the case %s", line, c.id())
+			fields := c.Route.Request(c.ForAllSteps.And(c.ForRequestAndReads).And(c.ForRequest)).FieldsIn("")
+			if strings.TrimSpace(fields[c.Route.NameOf("group")]) == "" {
+				t.Errorf("line %s has the case %s", line, c.ID())
 			}
 		}
 	}

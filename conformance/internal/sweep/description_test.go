@@ -4,15 +4,13 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
-	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/golden"
 )
@@ -21,7 +19,7 @@ import (
 func checksByRoute() map[string][]string {
 	checks := map[string][]string{}
 	for _, r := range description.Load().Routes {
-		checks[r.String()] = append(checks[r.String()], "`"+examplesOf(r)[0].check()+"`")
+		checks[r.String()] = append(checks[r.String()], "`"+testcase.ExamplesOf(r)[0].Check()+"`")
 	}
 	return checks
 }
@@ -30,9 +28,9 @@ func TestEachRouteIsDescribedOrOmitted(t *testing.T) {
 	checks := checksByRoute()
 	lines, reasons := map[string][]string{}, map[string]string{}
 	for _, name := range release.Lines() {
-		l := newLine(name)
-		maps.Copy(reasons, description.Omissions(l.served))
-		for _, route := range l.served {
+		l := testcase.NewLine(name)
+		maps.Copy(reasons, description.Omissions(l.Served))
+		for _, route := range l.Served {
 			lines[route] = append(lines[route], name)
 		}
 	}
@@ -86,11 +84,11 @@ func checkStep(t *testing.T, text string) {
 	name, with, _ := strings.Cut(text, " ")
 	name, _, _ = strings.Cut(name, ".")
 	op := description.Load().Operations[name]
-	if op == nil && name != pause && name != reload {
+	if op == nil && name != testcase.Pause && name != testcase.Reload {
 		t.Fatalf("%q names no operation", text)
 	}
 
-	for key := range parseVariables(with) {
+	for key := range testcase.ParseVariables(with) {
 		if op.Area.Parameters[key] == nil && key != "connection" && key != "caller" {
 			t.Errorf("%q: the area has no parameter %s", text, key)
 		}
@@ -100,7 +98,7 @@ func checkStep(t *testing.T, text string) {
 func TestEachCaseHasOneIDAndOneCheck(t *testing.T) {
 	for _, line := range release.Lines() {
 		s := fullSweep(line)
-		s.Answers = baseline.New()
+		s.options.Answers = baseline.New()
 
 		checks := map[string]bool{}
 		for _, check := range s.Suite().Checks {
@@ -108,122 +106,15 @@ func TestEachCaseHasOneIDAndOneCheck(t *testing.T) {
 		}
 
 		ids := map[string]bool{}
-		for _, byCheck := range []map[string][]*testCase{s.byCheck, s.unjudged()} {
+		for _, byCheck := range []map[string][]*testcase.Case{s.standard.ByCheck, s.standard.Unjudged()} {
 			for check, cases := range byCheck {
 				for _, c := range cases {
-					if !checks[check] || (ids[c.id()] && !c.isStrict) {
-						t.Fatalf("line %s: expected %q once and in a check of the suite, found it in %s", line, c.id(), check)
+					if !checks[check] || (ids[c.ID()] && c.Expects != testcase.SameWording) {
+						t.Fatalf("line %s: expected %q once and in a check of the suite, found it in %s", line, c.ID(), check)
 					}
-					ids[c.id()] = ids[c.id()] || !c.isStrict
+					ids[c.ID()] = ids[c.ID()] || c.Expects != testcase.SameWording
 				}
 			}
-		}
-	}
-}
-
-// TestRecordingsHaveOnlyCases notices a case that has lost its recording because it has got another name.
-func TestRecordingsHaveOnlyCases(t *testing.T) {
-	for _, r := range recordedReleases() {
-		recorded := readRecording(r.Version)
-		for _, c := range newLine(r.Line).allCases() {
-			delete(recorded, c.id())
-		}
-
-		for id := range recorded {
-			t.Errorf("Nacos %s: the recording has %q, which is no case", r.Version, id)
-		}
-	}
-}
-
-func TestEachExemptionIsUsed(t *testing.T) {
-	unused := slices.Clone(exemptions())
-	for _, r := range recordedReleases() {
-		recorded := readAnswers(r)
-		cases := slices.DeleteFunc(newLine(r.Line).allCases(), func(c *testCase) bool { return len(recorded[c.id()]) == 0 })
-
-		var extra []*testCase
-		for _, c := range cases {
-			if c.name == ordinaryCase {
-				extra = append(extra, badInputs(c)...)
-			}
-		}
-
-		isDefectOfLine := map[string]bool{}
-		for _, d := range requirements.Defects(must(requirements.Load())) {
-			isDefectOfLine[d.ID] = slices.ContainsFunc(release.All(), func(other release.Release) bool {
-				return other.Line == r.Line && d.Affects(other.Version)
-			})
-		}
-
-		unused = slices.DeleteFunc(unused, func(e exemption) bool {
-			if e.rule.Unsent && e.defect == "" && e.holdsFor(r.Version) && slices.ContainsFunc(extra, e.covers) {
-				return true
-			}
-
-			isOfRelease := e.holdsFor(r.Version) || isDefectOfLine[e.defect]
-			return isOfRelease && slices.ContainsFunc(cases, func(c *testCase) bool {
-				return e.covers(c) && e.hasPropertyIn(recorded[c.id()])
-			})
-		})
-	}
-
-	for _, e := range unused {
-		t.Errorf("the exemption %q has no recorded case with its properties", e.rule.Cases)
-	}
-}
-
-// hasPropertyIn is true for an exemption without properties.
-func (e exemption) hasPropertyIn(recorded []observation) bool {
-	for _, o := range recorded {
-		for _, v := range append([]view{o.Answer}, o.Reads...) {
-			for path := range v.Facts {
-				if slices.Contains(e.rule.Properties, compare.PropertyOf(path)) {
-					return true
-				}
-			}
-		}
-	}
-	return len(e.rule.Properties) == 0
-}
-
-// brokenRoutes has the routes whose ordinary request a release refuses, by the reason. Only their callers are compared with it.
-var brokenRoutes = map[string]string{
-	"the defects health-cannot-be-set and health-route-always-forbidden":                               `^(1\.4|2\.\d|3\.0) set-health`,
-	"the statements for quotas fail on the embedded database":                                          `^(1\.4|2\.[02]) (set-capacity|[gs]et-group-capacity)`,
-	"an administrator cannot set the password of another user":                                         `^(1\.4|2\.0|3\.0) set-password`,
-	"only later releases have the route":                                                               `^(1\.4|2\.[02]) has-permission|^2\.2 (get-(liveness|readiness)\.v2|get-history\.v2-detail)`,
-	"its statement names a column that does not exist":                                                 `^2\.5 get-history\.v2-detail`,
-	"Nacos looks for the gray release of a tag under another name, and fails on the embedded database": `^(2\.5|3\.\d) delete-tagged`,
-}
-
-func TestRoutesThatNacosRefusesKeepTheirCallers(t *testing.T) {
-	isUsed := map[string]bool{}
-	for _, r := range recordedReleases() {
-		s, recorded := standardOf(r.Line), readAnswers(r)
-		for _, route := range description.Load().Routes {
-			ordinary := recorded[route.ID()+" "+ordinaryCase]
-			if len(ordinary) == 0 || ordinary[0].Answer.Outcome == accepted {
-				continue
-			}
-
-			hasReason := false
-			for reason, pattern := range brokenRoutes {
-				if regexp.MustCompile(pattern).MatchString(r.Line + " " + route.ID()) {
-					hasReason = true
-					isUsed[reason] = true
-				}
-			}
-
-			callers := s.byCheck[(&testCase{route: route, class: byCaller}).check()]
-			if !hasReason || (route.Access != anybody && len(callers) == 0) {
-				t.Errorf("%s %s: expected a reason for %+v and cases of callers, found %d cases", r.Line, route.ID(), ordinary[0].Wording, len(callers))
-			}
-		}
-	}
-
-	for reason := range brokenRoutes {
-		if !isUsed[reason] {
-			t.Errorf("no route has the reason %q", reason)
 		}
 	}
 }

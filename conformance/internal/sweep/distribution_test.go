@@ -10,6 +10,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/distribution"
@@ -30,11 +32,11 @@ func TestRecordDistribution(t *testing.T) {
 	}
 
 	before := release.Simulated()[max(at-1, 0)]
-	known, lineBefore := readRecording(before.Version), newLine(before.Line)
+	known, lineBefore := judge.ReadRecording(before.Version), testcase.NewLine(before.Line)
 	chosen := regexp.MustCompile(*casesFlag)
-	isChosen := func(c *testCase) bool {
-		_, isKnown := known[c.id()]
-		return chosen.MatchString(c.id()) && (isKnown || !lineBefore.serves(c.route))
+	isChosen := func(c *testcase.Case) bool {
+		_, isKnown := known[c.ID()]
+		return chosen.MatchString(c.ID()) && (isKnown || !lineBefore.Serves(c.Route))
 	}
 
 	spec := target.Spec{Dist: *distFlag}
@@ -52,13 +54,13 @@ func TestRecordDistribution(t *testing.T) {
 // TestDifferencesOfDistribution prints the routes on which the recording of a release differs from the recording before it.
 func TestDifferencesOfDistribution(t *testing.T) {
 	r := distribution.Release(t, *distFlag)
-	at := slices.Index(recordedReleases(), r)
+	at := slices.Index(judge.RecordedReleases(), r)
 	if at < 1 {
 		fmt.Printf(onlyOnePerLine, r.Version)
 		return
 	}
 
-	before := recordedReleases()[at-1]
+	before := judge.RecordedReleases()[at-1]
 	changes := changesByRoute(standardOf(before.Version), standardOf(r.Version))
 	fmt.Printf("\n## The sweep from %s to %s\n\n%d routes differ.\n\n", before.Version, r.Version, len(changes))
 	for _, route := range slices.Sorted(maps.Keys(changes)) {
@@ -67,19 +69,19 @@ func TestDifferencesOfDistribution(t *testing.T) {
 }
 
 // changesByRoute has a sentence for each case of the older standard that the newer one answers in another way, or not at all.
-func changesByRoute(older, newer *standard) map[string][]string {
+func changesByRoute(older, newer *judge.Standard) map[string][]string {
 	changes := map[string][]string{}
-	for _, cases := range older.byCheck {
+	for _, cases := range older.ByCheck {
 		for _, c := range cases {
 			change := "has no recorded answer"
-			if answers := newer.recorded[c.id()]; len(answers) > 0 {
-				d := c.difference(answers[0], older.recorded[c.id()])
+			if answers := newer.Recorded[c.ID()]; len(answers) > 0 {
+				d := judge.Compare(c, answers[0], older.Recorded[c.ID()])
 				if d == nil {
 					continue
 				}
-				change = d.claim + ": " + d.proof
+				change = d.Claim + ": " + d.Proof
 			}
-			changes[c.route.ID()] = append(changes[c.route.ID()], c.id()+" "+change)
+			changes[c.Route.ID()] = append(changes[c.Route.ID()], c.ID()+" "+change)
 		}
 	}
 	return changes

@@ -12,6 +12,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
@@ -21,29 +23,29 @@ import (
 // runAgainst runs the cases of the mutant with a baseline, which may be nil. It returns the run, and the baseline that the run leaves.
 func (m mutant) runAgainst(t *testing.T, old *baseline.File, accepted []reports.Acceptance) (*reports.Run, *baseline.File) {
 	s := fullSweep("2.5")
-	s.Answers = baseline.New()
-	s.Baseline = old
+	s.options.Answers = baseline.New()
+	s.oracle.Baseline = old
 	s.intercept = m.intercept
 	check := s.newCheck(m.cases[0])
 
 	log := &reports.Log{Ends: []reports.TimelineEnd{{Timeline: check.Scenarios[0], Outcome: reports.OutcomeRecorded}}, End: &reports.End{}}
 	synctest.Test(t, func(t *testing.T) {
 		rec := engine.NewRecorder(check.Scenarios[0], time.Now(), func(e reports.Event) { log.Append(e) })
-		if err := s.newRun(protected.Start(t, "2.5")).record(t.Context(), m.cases, rec); err != nil {
+		if err := s.record(t.Context(), protected.Start(t, "2.5"), m.cases, rec); err != nil {
 			t.Fatal(err)
 		}
 	})
 
-	s.Answers.Errors = append([]baseline.Error{}, ErrorsIn(log.Events)...)
+	s.options.Answers.Errors = append([]baseline.Error{}, ErrorsIn(log.Events)...)
 	if old != nil {
 		log.Header.Baseline = &reports.Baseline{Verdicts: old.Verdicts, Symptoms: old.Symptoms, Accepted: accepted}
-		log.End.Errors = &reports.BaselineComparison{Differences: old.NewErrors(s.Answers.Errors, reports.Tool{}, nil)}
+		log.End.Errors = &reports.BaselineComparison{Differences: old.NewErrors(s.options.Answers.Errors, reports.Tool{}, nil)}
 	}
 
 	log = engine.EvaluateLog([]engine.Check{check}, log, engine.LatenessPolicy{})
-	s.Answers.Verdicts[check.ID] = log.Results[0].Verdict
-	s.Answers.Symptoms = map[string][]reports.Symptom{check.ID: log.Results[0].Observed()}
-	return reports.Assemble(log), s.Answers
+	s.options.Answers.Verdicts[check.ID] = log.Results[0].Verdict
+	s.options.Answers.Symptoms = map[string][]reports.Symptom{check.ID: log.Results[0].Observed()}
+	return reports.Assemble(log), s.options.Answers
 }
 
 func (m mutant) expectExit(t *testing.T, exit int, old *baseline.File, accepted []reports.Acceptance) {
@@ -62,21 +64,21 @@ func acceptAll(t *testing.T, run *reports.Run) []reports.Acceptance {
 	return must(fixtures.LoadExpectations(file)).Acceptances()
 }
 
-func healthy(cases []*testCase) mutant {
-	return mutant{"no defect", cases, func(r description.Request, next transport) response { return next(r) }}
+func healthy(cases []*testcase.Case) mutant {
+	return mutant{"no defect", cases, func(r description.Request, next send.Transport) send.Response { return next(r) }}
 }
 
 // worseningMutants returns pairs of defects at one place: two values of a property, or a refused write and a lost write.
-func worseningMutants(ordinary *testCase) (pairs [][2]mutant) {
-	cases := []*testCase{ordinary}
-	if all := mutantsOfRequests(cases, func(string) bool { return false }); len(all) == 2 && ordinary.route.Name != "renew" {
+func worseningMutants(ordinary *testcase.Case) (pairs [][2]mutant) {
+	cases := []*testcase.Case{ordinary}
+	if all := mutantsOfRequests(cases, func(string) bool { return false }); len(all) == 2 && ordinary.Route.Name != "renew" {
 		pairs = append(pairs, [2]mutant(all))
 	}
 
-	for _, name := range standardOf("2.5").propertiesOf(ordinary) {
+	for _, name := range propertiesOf(standardOf("2.5"), ordinary) {
 		// Without its name, an entry counts as the data of others, which a baseline does not keep.
-		isOnlyName := slices.Contains([]string{"describe-service.v1 serviceName", "list-users.v1 username"}, ordinary.route.ID()+" "+name)
-		if !isOnlyName && ordinary.route.Shows == nil && name != "files" && name != "accessToken" {
+		isOnlyName := slices.Contains([]string{"describe-service.v1 serviceName", "list-users.v1 username"}, ordinary.Route.ID()+" "+name)
+		if !isOnlyName && ordinary.Route.Shows == nil && name != "files" && name != "accessToken" {
 			pairs = append(pairs, [2]mutant{
 				editProperty(cases, "changes", name, func(object map[string]any) { object[name] = "new: 'a' #\n" }),
 				editProperty(cases, "garbles", name, func(object map[string]any) { object[name] = -7 }),
@@ -89,7 +91,7 @@ func worseningMutants(ordinary *testCase) (pairs [][2]mutant) {
 func TestAnExcusedMutantPassesAndAWorseMutantFails(t *testing.T) {
 	testenv.Repetitive(t)
 	var pairs [][2]mutant
-	for _, ordinary := range standardOf("2.5").ordinary {
+	for _, ordinary := range standardOf("2.5").Ordinary {
 		pairs = append(pairs, worseningMutants(ordinary)...)
 	}
 
@@ -108,9 +110,9 @@ func TestAnExcusedMutantPassesAndAWorseMutantFails(t *testing.T) {
 }
 
 // sometimes returns the mutant with another answer to every nth request.
-func (m mutant) sometimes(n int32, answer func(description.Request) response) mutant {
+func (m mutant) sometimes(n int32, answer func(description.Request) send.Response) mutant {
 	var count atomic.Int32
-	return mutant{m.name + ", and a rare defect", m.cases, func(r description.Request, next transport) response {
+	return mutant{m.name + ", and a rare defect", m.cases, func(r description.Request, next send.Transport) send.Response {
 		if count.Add(1)%n == 0 {
 			return answer(r)
 		}
@@ -120,14 +122,14 @@ func (m mutant) sometimes(n int32, answer func(description.Request) response) mu
 
 func TestARefusalInTheBaselineExcusesNoOtherFailure(t *testing.T) {
 	testenv.Repetitive(t)
-	cases := standardOf("2.5").byCheck["naming.sweep.update-service.v1"]
-	refusing := mutant{"a refusal", cases, func(r description.Request, next transport) response {
+	cases := standardOf("2.5").ByCheck["naming.sweep.update-service.v1"]
+	refusing := mutant{"a refusal", cases, func(r description.Request, next send.Transport) send.Response {
 		if r.FieldsIn("")["protectThreshold"] == "1" {
 			return withStatus(http.StatusBadRequest)
 		}
 		return next(r)
 	}}
-	drop := func(description.Request) response { return failed(http.ErrAbortHandler) }
+	drop := func(description.Request) send.Response { return send.Failed(http.ErrAbortHandler) }
 
 	first, bad := refusing.runAgainst(t, nil, nil)
 	if first.Exit != reports.ExitFailed {
@@ -140,11 +142,11 @@ func TestARefusalInTheBaselineExcusesNoOtherFailure(t *testing.T) {
 
 func TestWritesThatAreLostInCasesWithoutARecordingFail(t *testing.T) {
 	testenv.Repetitive(t)
-	m := healthy(slices.Clone(standardOf("2.5").unjudged()["naming.sweep.update-service.v1"]))
+	m := healthy(slices.Clone(standardOf("2.5").Unjudged()["naming.sweep.update-service.v1"]))
 	_, good := m.runAgainst(t, nil, nil)
 
 	var count atomic.Int32
-	losing := mutant{"each first write is lost", m.cases, func(r description.Request, next transport) response {
+	losing := mutant{"each first write is lost", m.cases, func(r description.Request, next send.Transport) send.Response {
 		if int(count.Add(1)) <= len(m.cases) {
 			return success(r)
 		}
@@ -154,9 +156,9 @@ func TestWritesThatAreLostInCasesWithoutARecordingFail(t *testing.T) {
 }
 
 func TestAnAcceptedStatusHoldsTheEffect(t *testing.T) {
-	cases := standardOf("2.5").byCheck["naming.sweep.update-service.v1"][:1]
-	refusing := mutant{"a refusal", cases, func(description.Request, transport) response { return withStatus(http.StatusConflict) }}
-	writing := mutant{"a refusal with an effect", cases, func(r description.Request, next transport) response {
+	cases := standardOf("2.5").ByCheck["naming.sweep.update-service.v1"][:1]
+	refusing := mutant{"a refusal", cases, func(description.Request, send.Transport) send.Response { return withStatus(http.StatusConflict) }}
+	writing := mutant{"a refusal with an effect", cases, func(r description.Request, next send.Transport) send.Response {
 		next(r)
 		return withStatus(http.StatusConflict)
 	}}

@@ -13,17 +13,20 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // verdictWith runs one check against a reference server whose route has a fault.
-func verdictWith(t *testing.T, subject Subject, check string, serve func(description.Request, transport) response) (result reports.Result) {
-	s := fullSweep("2.5")
-	s.standard = standardFor(subject)
-	s.Subject = subject
-	s.intercept = mutant{cases: s.byCheck[check], serve: serve}.intercept
+func verdictWith(t *testing.T, subject judge.Subject, check string, serve func(description.Request, send.Transport) send.Response) (result reports.Result) {
+	options := fullSweep("2.5").options
+	options.Subject = subject
+	s := New(options)
+	s.intercept = mutant{cases: s.standard.ByCheck[check], serve: serve}.intercept
 
 	checks := s.Suite().Checks
 	c := checks[slices.IndexFunc(checks, func(c engine.Check) bool { return c.ID == check })]
@@ -31,7 +34,7 @@ func verdictWith(t *testing.T, subject Subject, check string, serve func(descrip
 	synctest.Test(t, func(t *testing.T) {
 		log := &reports.Log{Ends: []reports.TimelineEnd{{Timeline: c.Scenarios[0], Outcome: reports.OutcomeRecorded}}}
 		rec := engine.NewRecorder(c.Scenarios[0], time.Now(), func(e reports.Event) { log.Append(e) })
-		if err := s.newRun(protected.Start(t, "2.5")).record(t.Context(), s.byCheck[check], rec); err != nil {
+		if err := s.record(t.Context(), protected.Start(t, "2.5"), s.standard.ByCheck[check], rec); err != nil {
 			t.Fatal(err)
 		}
 		result = engine.Evaluate([]engine.Check{c}, log, engine.LatenessPolicy{})[0]
@@ -39,13 +42,15 @@ func verdictWith(t *testing.T, subject Subject, check string, serve func(descrip
 	return result
 }
 
-func withStatus(status int) response { return response{Answer: api.Answer{Status: status, Body: "no"}} }
+func withStatus(status int) send.Response {
+	return send.Response{Answer: api.Answer{Status: status, Body: "no"}}
+}
 
 func TestWhichFaultsFailWhichBuilds(t *testing.T) {
 	const update = "naming.sweep.update-service.v1"
-	dropOne := func() func(description.Request, transport) response {
+	dropOne := func() func(description.Request, send.Transport) send.Response {
 		var count atomic.Int32
-		return func(r description.Request, next transport) response {
+		return func(r description.Request, next send.Transport) send.Response {
 			if len(r.FieldsIn("")) == 5 && r.FieldsIn("")["protectThreshold"] == "1" && count.Add(1) == 1 {
 				return success(r)
 			}
@@ -56,38 +61,38 @@ func TestWhichFaultsFailWhichBuilds(t *testing.T) {
 	for name, test := range map[string]struct {
 		check string
 		// serve returns the fault for one run.
-		serve func() func(description.Request, transport) response
+		serve func() func(description.Request, send.Transport) send.Response
 		// says is a part of the reason. A SNAPSHOT gets only a warning if the fault may be intended.
 		says          string
 		mayBeIntended bool
 	}{
 		"one write is lost": {check: update, serve: dropOne, says: "the same write has worked later"},
-		"all writes are lost": {check: update, says: "afterwards", serve: always(func(r description.Request, _ transport) response {
+		"all writes are lost": {check: update, says: "afterwards", serve: always(func(r description.Request, _ send.Transport) send.Response {
 			return success(r)
 		})},
-		"a client error is a server error": {check: update, says: "the status is 500", serve: always(func(r description.Request, next transport) response {
+		"a client error is a server error": {check: update, says: "the status is 500", serve: always(func(r description.Request, next send.Transport) send.Response {
 			answer := next(r)
 			if answer.Status == http.StatusBadRequest {
 				return withStatus(http.StatusInternalServerError)
 			}
 			return answer
 		})},
-		"a refused write has an effect": {check: update, says: "later reads show a change", serve: always(func(r description.Request, next transport) response {
+		"a refused write has an effect": {check: update, says: "later reads show a change", serve: always(func(r description.Request, next send.Transport) send.Response {
 			answer := next(r)
 			if strings.Contains(r.FieldsIn("")["metadata"], "zone=b") {
 				return withStatus(http.StatusBadRequest)
 			}
 			return answer
 		})},
-		"a read finds nothing": {check: "config.sweep.get-beta.v1", mayBeIntended: true, says: "it shows nothing", serve: always(func(description.Request, transport) response {
-			return response{Answer: api.Answer{Status: http.StatusOK, Body: `{"code":200,"data":null}`}}
+		"a read finds nothing": {check: "config.sweep.get-beta.v1", mayBeIntended: true, says: "it shows nothing", serve: always(func(description.Request, send.Transport) send.Response {
+			return send.Response{Answer: api.Answer{Status: http.StatusOK, Body: `{"code":200,"data":null}`}}
 		})},
-		"a read finds what does not exist": {check: "config.sweep.get-beta.v1", mayBeIntended: true, says: "it shows the item", serve: always(func(r description.Request, next transport) response {
+		"a read finds what does not exist": {check: "config.sweep.get-beta.v1", mayBeIntended: true, says: "it shows the item", serve: always(func(r description.Request, next send.Transport) send.Response {
 			answer := next(r)
 			answer.Body = strings.Replace(answer.Body, `"data":null`, `"data":{"content":"beta"}`, 1)
 			return answer
 		})},
-		"a valid value is refused": {check: update, mayBeIntended: true, says: "on Nacos it is accepted", serve: always(func(r description.Request, next transport) response {
+		"a valid value is refused": {check: update, mayBeIntended: true, says: "on Nacos it is accepted", serve: always(func(r description.Request, next send.Transport) send.Response {
 			if r.FieldsIn("")["protectThreshold"] == "1" {
 				return withStatus(http.StatusBadRequest)
 			}
@@ -95,13 +100,13 @@ func TestWhichFaultsFailWhichBuilds(t *testing.T) {
 		})},
 	} {
 		t.Run(name, func(t *testing.T) {
-			onRelease := verdictWith(t, Subject{Release: "2.5.1"}, test.check, test.serve())
+			onRelease := verdictWith(t, judge.Subject{Release: "2.5.1"}, test.check, test.serve())
 			if onRelease.Verdict != reports.Fail || !strings.Contains(onRelease.Reason, test.says) {
 				t.Errorf("expected a failure with %q, found %s: %s", test.says, onRelease.Verdict, onRelease.Reason)
 			}
 
-			onSnapshot := verdictWith(t, Subject{Release: "2.5.1", MayDiffer: true}, test.check, test.serve())
-			isWarning := onSnapshot.Verdict == reports.Pass && onSnapshot.Code == mayBeIntended
+			onSnapshot := verdictWith(t, judge.Subject{Release: "2.5.1", MayDiffer: true}, test.check, test.serve())
+			isWarning := onSnapshot.Verdict == reports.Pass && onSnapshot.Code == judge.MayBeIntended
 			if isWarning != test.mayBeIntended || (!isWarning && onSnapshot.Verdict != reports.Fail) {
 				t.Errorf("SNAPSHOT: expected only a warning: %t, found %s: %s", test.mayBeIntended, onSnapshot.Verdict, onSnapshot.Reason)
 			}
@@ -109,13 +114,13 @@ func TestWhichFaultsFailWhichBuilds(t *testing.T) {
 	}
 }
 
-func always(serve func(description.Request, transport) response) func() func(description.Request, transport) response {
-	return func() func(description.Request, transport) response { return serve }
+func always(serve func(description.Request, send.Transport) send.Response) func() func(description.Request, send.Transport) send.Response {
+	return func() func(description.Request, send.Transport) send.Response { return serve }
 }
 
 func TestLateWriteIsNoLoss(t *testing.T) {
 	var count atomic.Int32
-	result := verdictWith(t, Subject{Release: "2.5.1"}, "naming.sweep.update-service.v1", func(r description.Request, next transport) response {
+	result := verdictWith(t, judge.Subject{Release: "2.5.1"}, "naming.sweep.update-service.v1", func(r description.Request, next send.Transport) send.Response {
 		if r.FieldsIn("")["protectThreshold"] == "1" && count.Add(1) == 1 {
 			time.AfterFunc(2*time.Second, func() { next(r) })
 			return success(r)
@@ -131,11 +136,11 @@ func TestLateWriteIsNoLoss(t *testing.T) {
 func TestSlowReadsMeetTheirInstancesOnAServerThatIgnoresLongTimeouts(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		target := protected.Start(t, "2.5")
-		send := func(delay time.Duration) map[string]baseline.Attempt {
+		answersAfter := func(delay time.Duration) map[string]baseline.Attempt {
 			s := fullSweep("2.5")
-			s.Answers = baseline.New()
-			s.intercept = func(next transport) transport {
-				return func(r description.Request) response {
+			s.options.Answers = baseline.New()
+			s.intercept = func(next send.Transport) send.Transport {
+				return func(r description.Request) send.Response {
 					if strings.Contains(r.FieldsIn("")["metadata"], "preserved.") {
 						r.Fields = maps.Clone(r.Fields)
 						delete(r.Fields, "metadata")
@@ -147,17 +152,17 @@ func TestSlowReadsMeetTheirInstancesOnAServerThatIgnoresLongTimeouts(t *testing.
 				}
 			}
 
-			isOther := func(c *testCase) bool { return !c.isVariation || c.isStrict }
+			isOther := func(c *testcase.Case) bool { return c.Input != testcase.Variation || c.Expects == testcase.SameWording }
 			answers := map[string]baseline.Attempt{}
-			for c, a := range observe(t, s, target, slices.DeleteFunc(s.casesOf("naming.sweep.list-cluster.v1"), isOther), false) {
-				if !a.isSlow { // a run repeats the others
-					answers[c.id()] = a.whole
+			for c, a := range observe(t, s, target, slices.DeleteFunc(s.casesOf("naming.sweep.list-cluster.v1"), isOther), send.BriefWaits) {
+				if a.Discarded == send.Usable { // a run repeats the others
+					answers[c.ID()] = a.Whole
 				}
 			}
 			return answers
 		}
 
-		quick, slow := send(0), send(time.Second)
+		quick, slow := answersAfter(0), answersAfter(time.Second)
 		for id, answer := range slow {
 			if body := string(answer.Answer.Body); len(body) != len(quick[id].Answer.Body) && !answer.Answer.IsPage {
 				t.Errorf("%s: expected %s, found %s", id, quick[id].Answer.Body, body)

@@ -4,7 +4,9 @@ import (
 	"runtime/debug"
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )
@@ -28,38 +30,27 @@ func fullSweep(line string) *Sweep {
 	return New(Options{Subject: subjectOf(line), HasConsole: true, MayLeaveData: true, Feature: hasAll})
 }
 
-// allCases returns the cases of a line, whether or not they were recorded.
-func (l *line) allCases() (all []*testCase) {
-	for _, r := range description.Load().Routes {
-		if l.serves(r) {
-			all = append(all, l.cases(r)...)
-			all = append(all, l.callerCases(r)...)
-		}
-	}
-	return all
-}
-
 // observe makes one attempt at each case.
-func observe(t *testing.T, s *Sweep, target *fixtures.Target, cases []*testCase, waitsLong bool) map[*testCase]*attempt {
+func observe(t *testing.T, s *Sweep, target *fixtures.Target, cases []*testcase.Case, pace send.Pace) map[*testcase.Case]*send.Attempt {
 	r := s.newRun(target)
-	defer r.closeClients()
+	defer r.CloseClients()
 
-	attempts := map[*testCase]*attempt{}
-	r.round(t.Context(), cases, waitsLong, func(c *testCase, a *attempt) { attempts[c] = a })
+	attempts := map[*testcase.Case]*send.Attempt{}
+	r.Round(t.Context(), cases, pace, func(c *testcase.Case, a *send.Attempt) { attempts[c] = a })
 	return attempts
 }
 
 func recordedLines() (lines []string) {
-	for _, r := range recordedReleases() {
+	for _, r := range judge.RecordedReleases() {
 		lines = append(lines, r.Line)
 	}
 	return lines
 }
 
 // standardOf returns the standard of a version, or of the release that was recorded for a line.
-func standardOf(name string) *standard { return standardFor(subjectOf(name)) }
+func standardOf(name string) *judge.Standard { return judge.StandardFor(subjectOf(name)) }
 
-func subjectOf(name string) Subject {
+func subjectOf(name string) judge.Subject {
 	r, _ := release.Find(name)
-	return Subject{Release: r.LastRecorded().Version}
+	return judge.Subject{Release: r.LastRecorded().Version}
 }

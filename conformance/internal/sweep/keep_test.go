@@ -16,6 +16,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -23,15 +26,15 @@ import (
 )
 
 // keep sends the cases of some checks to a reference server, and returns their answers and how they differ from a baseline.
-func keep(t *testing.T, old *baseline.File, serve func(description.Request, transport) response, checks ...string) (*baseline.File, []reports.Difference) {
+func keep(t *testing.T, old *baseline.File, serve func(description.Request, send.Transport) send.Response, checks ...string) (*baseline.File, []reports.Difference) {
 	s := fullSweep("2.5")
-	s.Answers = baseline.New()
-	s.Baseline = old
-	s.intercept = func(next transport) transport {
-		return func(r description.Request) response { return serve(r, next) }
+	s.options.Answers = baseline.New()
+	s.oracle.Baseline = old
+	s.intercept = func(next send.Transport) send.Transport {
+		return func(r description.Request) send.Response { return serve(r, next) }
 	}
 
-	var cases []*testCase
+	var cases []*testcase.Case
 	for _, check := range checks {
 		cases = append(cases, s.casesOf(check)...)
 	}
@@ -39,20 +42,20 @@ func keep(t *testing.T, old *baseline.File, serve func(description.Request, tran
 	var differences []reports.Difference
 	synctest.Test(t, func(t *testing.T) {
 		rec := engine.NewRecorder("", time.Now(), func(e reports.Event) {
-			if strings.HasSuffix(e.Name, comparedEvent("")) {
-				differences = append(differences, decodeEvent[reports.BaselineComparison](e).(reports.BaselineComparison).Differences...)
+			if strings.HasSuffix(e.Name, judge.ComparedEvent("")) {
+				differences = append(differences, judge.Decode[reports.BaselineComparison](e).Differences...)
 			}
 		})
-		if err := s.newRun(protected.Start(t, "2.5")).record(t.Context(), cases, rec); err != nil {
+		if err := s.record(t.Context(), protected.Start(t, "2.5"), cases, rec); err != nil {
 			t.Fatal(err)
 		}
 	})
-	return s.Answers, differences
+	return s.options.Answers, differences
 }
 
 func TestSubscriptionWithoutANamespaceSpoilsNoOtherCase(t *testing.T) {
 	var isSpoiled atomic.Bool
-	asNacos := func(r description.Request, next transport) response {
+	asNacos := func(r description.Request, next send.Transport) send.Response {
 		if _, hasNamespace := r.FieldsIn("")["namespace"]; r.Route.ID() == "subscribe.grpc" && !hasNamespace {
 			isSpoiled.Store(true)
 		}
@@ -71,8 +74,8 @@ func TestSubscriptionWithoutANamespaceSpoilsNoOtherCase(t *testing.T) {
 	}
 
 	s := fullSweep("2.5")
-	s.Answers = baseline.New()
-	if slices.ContainsFunc(s.casesOf("naming.sweep.subscribe.grpc"), (*testCase).spoilsLists) {
+	s.options.Answers = baseline.New()
+	if slices.ContainsFunc(s.casesOf("naming.sweep.subscribe.grpc"), (*testcase.Case).SpoilsLists) {
 		t.Error("expected such a subscription only after the other scenarios")
 	}
 }
@@ -80,7 +83,7 @@ func TestSubscriptionWithoutANamespaceSpoilsNoOtherCase(t *testing.T) {
 func TestSubscriptionsWithoutANamespaceDoNotSpoilEachOther(t *testing.T) {
 	var mu sync.Mutex
 	var sent []time.Time
-	keep(t, nil, func(r description.Request, next transport) response {
+	keep(t, nil, func(r description.Request, next send.Transport) send.Response {
 		if _, hasNamespace := r.FieldsIn("")["namespace"]; r.Path == "SubscribeServiceRequest" && !hasNamespace {
 			mu.Lock()
 			sent = append(sent, time.Now())
@@ -96,43 +99,29 @@ func TestSubscriptionsWithoutANamespaceDoNotSpoilEachOther(t *testing.T) {
 
 func TestExtraCasesHaveAnAbsentLabelAndNullInAnObject(t *testing.T) {
 	s := fullSweep("2.5")
-	s.Answers = baseline.New()
+	s.options.Answers = baseline.New()
 
-	lacksLabel := func(c *testCase) bool {
-		request := c.route.Request(c.with.And(c.broken))
-		_, hasLabel := (&attempt{isExtra: c.isExtra}).setupFor(request).Labels["AppName"]
+	lacksLabel := func(c *testcase.Case) bool {
+		request := c.Route.Request(c.ForRequestAndReads.And(c.ForRequest))
+		_, hasLabel := send.SetupFor(request, c.Origin).Labels["AppName"]
 		return !hasLabel && strings.TrimSpace(request.FieldsIn(description.Header)["app"]) != ""
 	}
 	if !slices.ContainsFunc(s.casesOf("naming.sweep.subscribe.grpc"), lacksLabel) {
 		t.Error("expected a subscription with the header app and without the label AppName")
 	}
 
-	hasNull := func(c *testCase) bool { return c.broken["metadata"] == `{"unset":null,"zone":"new","added":"1"}` }
+	hasNull := func(c *testcase.Case) bool {
+		return c.ForRequest["metadata"] == `{"unset":null,"zone":"new","added":"1"}`
+	}
 	if !slices.ContainsFunc(s.casesOf("naming.sweep.harmful.update-v1"), hasNull) {
 		t.Error("expected an update with null in its metadata")
 	}
 }
 
-func TestInputsInTheFixedPartOfARouteGetBadValuesToo(t *testing.T) {
-	for _, r := range description.Load().Routes {
-		for _, key := range r.InTemplates() {
-			isBlank := func(c *testCase) bool { return c.broken[key] == " " }
-			if !slices.ContainsFunc(badInputs(&testCase{route: r}), isBlank) {
-				t.Errorf("%s: expected a case with a blank %s, found none", r.ID(), key)
-			}
-		}
-	}
-
-	list := description.Find("list-configs.v1")[0]
-	if fields := list.Request(description.Variables{"namespace": description.Absent}).FieldsIn(""); len(fields) > 0 || len(list.InTemplates()) != 1 {
-		t.Errorf("expected a request without its one input, found %v", fields)
-	}
-}
-
 func TestWhatOtherCallersHaveStoredIsNoDifference(t *testing.T) {
 	const check = "auth.sweep.callers.list-configs-v1"
-	listing := func(entries string) func(description.Request, transport) response {
-		return func(r description.Request, next transport) response {
+	listing := func(entries string) func(description.Request, send.Transport) send.Response {
+		return func(r description.Request, next send.Transport) send.Response {
 			answer := next(r)
 			if r.Route.ID() == "list-configs.v1" && answer.Status == 200 {
 				answer.Body = entries
@@ -147,27 +136,15 @@ func TestWhatOtherCallersHaveStoredIsNoDifference(t *testing.T) {
 	}
 }
 
-func TestNoCombinationGivesOneAddressTwoOwners(t *testing.T) {
-	l := newLine("2.5")
-	states := map[string]bool{}
-	for _, c := range l.combinations(l.cases(l.steps["register.grpc"])[0]) {
-		states[c.state] = true
-	}
-
-	if !states["batch"] || states["updated"] || states["instances"] {
-		t.Errorf("expected only states without an instance of HTTP at the same address, found %v", states)
-	}
-}
-
 func TestNoOtherValueHidesWhatAnInputDoesInAState(t *testing.T) {
 	for check, names := range map[string][]string{
 		"config.sweep.get-config.v1-client": {"header:Vipserver-Tag", "header:X-Real-IP", "header:X-Forwarded-For"},
 		"config.sweep.publish.v2":           {"srcUser"},
 	} {
-		old, _ := keep(t, nil, func(r description.Request, next transport) response { return next(r) }, check)
+		old, _ := keep(t, nil, func(r description.Request, next send.Transport) send.Response { return next(r) }, check)
 
 		for _, name := range names {
-			_, differences := keep(t, old, func(r description.Request, next transport) response {
+			_, differences := keep(t, old, func(r description.Request, next send.Transport) send.Response {
 				r.Fields = maps.Clone(r.Fields)
 				delete(r.Fields, name)
 				return next(r)
@@ -186,7 +163,7 @@ func TestNoOtherValueHidesWhatAnInputDoesInAState(t *testing.T) {
 func TestCasesWithBlankAccountsComeInAFixedOrder(t *testing.T) {
 	var mu sync.Mutex
 	var operations []string
-	keep(t, nil, func(r description.Request, next transport) response {
+	keep(t, nil, func(r description.Request, next send.Transport) send.Response {
 		key := "role"
 		if r.Route.Name == "create-user" {
 			key = "username"
@@ -209,30 +186,30 @@ func TestCasesWithBlankAccountsComeInAFixedOrder(t *testing.T) {
 func TestCasesThatRunAloneWaitForTheirData(t *testing.T) {
 	for _, line := range testenv.Some(t, recordedLines(), 2) {
 		s := fullSweep(line)
-		s.Answers = baseline.New()
-		cases := slices.DeleteFunc(s.allCases(), func(c *testCase) bool { return !c.isAlone })
+		s.options.Answers = baseline.New()
+		cases := slices.DeleteFunc(s.line.AllCases(), func(c *testcase.Case) bool { return c.Schedule != testcase.Alone })
 		for _, c := range cases {
-			c.name += " without a recording"
+			c.Name += " without a recording"
 		}
 
-		var first, repeated map[*testCase]*attempt
-		synctest.Test(t, func(t *testing.T) { first = observe(t, s, protected.Start(t, line), cases, false) })
-		synctest.Test(t, func(t *testing.T) { repeated = observe(t, s, protected.Start(t, line), cases, true) })
+		var first, repeated map[*testcase.Case]*send.Attempt
+		synctest.Test(t, func(t *testing.T) { first = observe(t, s, protected.Start(t, line), cases, send.BriefWaits) })
+		synctest.Test(t, func(t *testing.T) { repeated = observe(t, s, protected.Start(t, line), cases, send.LongWaits) })
 
 		for _, c := range cases {
-			found := slices.Concat(first[c].observed.Before, first[c].observed.Reads)
-			expected := slices.Concat(repeated[c].observed.Before, repeated[c].observed.Reads)
+			found := slices.Concat(first[c].Observed.Before, first[c].Observed.Reads)
+			expected := slices.Concat(repeated[c].Observed.Before, repeated[c].Observed.Reads)
 			if !reflect.DeepEqual(found, expected) {
-				t.Errorf("line %s, %s: expected %v as after a long wait, found %v", line, c.id(), expected, found)
+				t.Errorf("line %s, %s: expected %v as after a long wait, found %v", line, c.ID(), expected, found)
 			}
 		}
 	}
 }
 
 // forgetRoles returns a server that forgets the first roles for which it gets a permission with a blank resource.
-func forgetRoles(count int) func(description.Request, transport) response {
+func forgetRoles(count int) func(description.Request, send.Transport) send.Response {
 	var requests atomic.Int32
-	return func(r description.Request, next transport) response {
+	return func(r description.Request, next send.Transport) send.Response {
 		if r.Route.Name != "create-permission" || r.FieldsIn("")["resource"] != " " {
 			return next(r)
 		}
@@ -241,7 +218,7 @@ func forgetRoles(count int) func(description.Request, transport) response {
 		if number > count {
 			return next(r)
 		}
-		return response{Answer: api.Answer{Status: http.StatusBadRequest, Body: "caused: role " + r.FieldsIn("")["role"] + " not found!;"}}
+		return send.Response{Answer: api.Answer{Status: http.StatusBadRequest, Body: "caused: role " + r.FieldsIn("")["role"] + " not found!;"}}
 	}
 }
 

@@ -6,6 +6,9 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
@@ -15,9 +18,9 @@ func TestReferenceServerAnswersAsTheReleases(t *testing.T) {
 	for _, line := range testenv.Some(t, recordedLines(), 3) {
 		t.Run(line, func(t *testing.T) {
 			s := fullSweep(line)
-			var cases []*testCase
-			for _, check := range slices.Sorted(maps.Keys(s.byCheck)) {
-				cases = append(cases, s.byCheck[check]...)
+			var cases []*testcase.Case
+			for _, check := range slices.Sorted(maps.Keys(s.standard.ByCheck)) {
+				cases = append(cases, s.standard.ByCheck[check]...)
 			}
 			if len(cases) == 0 {
 				t.Fatal("the line has no cases")
@@ -28,9 +31,9 @@ func TestReferenceServerAnswersAsTheReleases(t *testing.T) {
 				cases = everySeventh(t, cases)
 			}
 			synctest.Test(t, func(t *testing.T) {
-				for c, a := range observe(t, s, protected.Start(t, line), cases, false) {
-					if d := c.difference(a.observed, s.recorded[c.id()]); d != nil {
-						t.Errorf("%s %s: %s", c.id(), d.claim, d.proof)
+				for c, a := range observe(t, s, protected.Start(t, line), cases, send.BriefWaits) {
+					if d := judge.Compare(c, a.Observed, s.standard.Recorded[c.ID()]); d != nil {
+						t.Errorf("%s %s: %s", c.ID(), d.Claim, d.Proof)
 					}
 				}
 			})
@@ -38,7 +41,7 @@ func TestReferenceServerAnswersAsTheReleases(t *testing.T) {
 	}
 }
 
-func everySeventh(t *testing.T, cases []*testCase) (sample []*testCase) {
+func everySeventh(t *testing.T, cases []*testcase.Case) (sample []*testcase.Case) {
 	random := testenv.Sample(t)
 	for chunk := range slices.Chunk(cases, 7) {
 		sample = append(sample, chunk[random.IntN(len(chunk))])

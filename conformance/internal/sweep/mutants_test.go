@@ -14,6 +14,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
@@ -24,35 +27,35 @@ import (
 type mutant struct {
 	name string
 	// cases are the cases of the check that must notice it.
-	cases []*testCase
-	serve func(r description.Request, next transport) response
+	cases []*testcase.Case
+	serve func(r description.Request, next send.Transport) send.Response
 }
 
-func success(r description.Request) response {
+func success(r description.Request) send.Response {
 	if r.Route.API == description.GRPC {
-		return response{Answer: api.Answer{Type: "Response", Body: `{"resultCode":200}`}}
+		return send.Response{Answer: api.Answer{Type: "Response", Body: `{"resultCode":200}`}}
 	}
-	return response{Answer: api.Answer{Status: http.StatusOK, Body: "ok"}}
+	return send.Response{Answer: api.Answer{Status: http.StatusOK, Body: "ok"}}
 }
 
 // mutantsOfRequests derives mutants from the description of a route. varies reports whether the cases give a parameter other values.
-func mutantsOfRequests(cases []*testCase, varies func(key string) bool) (all []mutant) {
-	route := cases[0].route
-	add := func(name string, serve func(description.Request, transport) response) {
+func mutantsOfRequests(cases []*testcase.Case, varies func(key string) bool) (all []mutant) {
+	route := cases[0].Route
+	add := func(name string, serve func(description.Request, send.Transport) send.Response) {
 		all = append(all, mutant{route.ID() + " " + name, cases, serve})
 	}
 
-	add("is missing", func(description.Request, transport) response {
-		return response{Answer: api.Answer{Status: http.StatusNotFound}}
+	add("is missing", func(description.Request, send.Transport) send.Response {
+		return send.Response{Answer: api.Answer{Status: http.StatusNotFound}}
 	})
 	if route.IsWrite() {
-		add("does nothing", func(r description.Request, _ transport) response { return success(r) })
+		add("does nothing", func(r description.Request, _ send.Transport) send.Response { return success(r) })
 	}
 
 	for _, key := range route.Parameters {
 		// The labels of a connection are sent before a mutant sees the request.
 		if name := route.NameOf(key); name != "" && !strings.HasPrefix(name, description.Label) && varies(key) {
-			add("ignores "+key, func(r description.Request, next transport) response {
+			add("ignores "+key, func(r description.Request, next send.Transport) send.Response {
 				r.Fields = maps.Clone(r.Fields)
 				delete(r.Fields, name)
 				return next(r)
@@ -63,7 +66,7 @@ func mutantsOfRequests(cases []*testCase, varies func(key string) bool) (all []m
 }
 
 // editProperty returns a mutant that changes each property with a name in the answers of a route.
-func editProperty(cases []*testCase, title, name string, edit func(object map[string]any)) mutant {
+func editProperty(cases []*testcase.Case, title, name string, edit func(object map[string]any)) mutant {
 	var walk func(value any)
 	walk = func(value any) {
 		inner, _ := value.([]any)
@@ -78,7 +81,7 @@ func editProperty(cases []*testCase, title, name string, edit func(object map[st
 		}
 	}
 
-	return mutant{cases[0].route.ID() + " " + title + " " + name, cases, func(r description.Request, next transport) response {
+	return mutant{cases[0].Route.ID() + " " + title + " " + name, cases, func(r description.Request, next send.Transport) send.Response {
 		answer := next(r)
 		decoder := json.NewDecoder(strings.NewReader(answer.Body))
 		decoder.UseNumber()
@@ -92,35 +95,35 @@ func editProperty(cases []*testCase, title, name string, edit func(object map[st
 	}}
 }
 
-func lacksProperty(cases []*testCase, name string) mutant {
+func lacksProperty(cases []*testcase.Case, name string) mutant {
 	return editProperty(cases, "lacks", name, func(object map[string]any) { delete(object, name) })
 }
 
 // mutantsOf derives the mutants of a route from its description, and from the properties that its recorded answer has.
-func (s *standard) mutantsOf(ordinary *testCase) []mutant {
-	route := ordinary.route
-	cases := s.byCheck[ordinary.check()]
+func mutantsOf(s *judge.Standard, ordinary *testcase.Case) []mutant {
+	route := ordinary.Route
+	cases := s.ByCheck[ordinary.Check()]
 	all := mutantsOfRequests(cases, func(key string) bool {
-		isSet := func(c *testCase) bool { return c.with[key] != "" || c.broken[key] != "" }
+		isSet := func(c *testcase.Case) bool { return c.ForRequestAndReads[key] != "" || c.ForRequest[key] != "" }
 		return route.Area.Parameters[key].Ordinary != nil || slices.ContainsFunc(cases, isSet)
 	})
 
-	for _, name := range s.propertiesOf(ordinary) {
+	for _, name := range propertiesOf(s, ordinary) {
 		all = append(all, lacksProperty(cases, name))
 	}
 
-	for _, c := range s.byCheck[(&testCase{route: route, class: byCaller}).check()] {
-		if s.recorded[c.id()][0].Answer.Outcome == forbidden && !slices.Contains(c.caller.permitted, route.Access) {
-			all = append(all, mutant{route.ID() + " is open " + c.name, []*testCase{c}, ignoreRefusal})
+	for _, c := range s.ByCheck[(&testcase.Case{Route: route, Class: testcase.ByCaller}).Check()] {
+		if s.Recorded[c.ID()][0].Answer.Outcome == compare.Forbidden && !slices.Contains(c.Caller.Permitted, route.Access) {
+			all = append(all, mutant{route.ID() + " is open " + c.Name, []*testcase.Case{c}, ignoreRefusal})
 		}
 	}
 	return all
 }
 
 // propertiesOf returns the names of the properties of a recorded answer.
-func (s *standard) propertiesOf(ordinary *testCase) []string {
+func propertiesOf(s *judge.Standard, ordinary *testcase.Case) []string {
 	properties := map[string]bool{}
-	for path, value := range s.recorded[ordinary.id()][0].Answer.Facts {
+	for path, value := range s.Recorded[ordinary.ID()][0].Answer.Facts {
 		if name := compare.PropertyOf(path); value != "" && !compare.IsEntry(path) && name != compare.WholeBody && name != compare.EntryValue {
 			properties[name] = true
 		}
@@ -128,7 +131,7 @@ func (s *standard) propertiesOf(ordinary *testCase) []string {
 	return slices.Sorted(maps.Keys(properties))
 }
 
-func ignoreRefusal(r description.Request, next transport) response {
+func ignoreRefusal(r description.Request, next send.Transport) send.Response {
 	a := next(r)
 	if a.IsRefused() {
 		return success(r)
@@ -136,9 +139,9 @@ func ignoreRefusal(r description.Request, next transport) response {
 	return a
 }
 
-func (m mutant) intercept(next transport) transport {
-	return func(r description.Request) response {
-		if r.Route != m.cases[0].route {
+func (m mutant) intercept(next send.Transport) send.Transport {
+	return func(r description.Request) send.Response {
+		if r.Route != m.cases[0].Route {
 			return next(r)
 		}
 		return m.serve(r, next)
@@ -152,9 +155,9 @@ func (m mutant) isNoticed(t *testing.T, line string) (isNoticed bool) {
 
 	synctest.Test(t, func(t *testing.T) {
 		r := s.newRun(protected.Start(t, line))
-		defer r.closeClients()
-		differ := func(cases []*testCase) bool {
-			return len(r.round(t.Context(), cases, false, func(*testCase, *attempt) {})) > 0
+		defer r.CloseClients()
+		differ := func(cases []*testcase.Case) bool {
+			return len(r.Round(t.Context(), cases, send.BriefWaits, func(*testcase.Case, *send.Attempt) {})) > 0
 		}
 		isNoticed = differ(m.cases[:1]) || differ(m.cases[1:])
 	})
@@ -214,8 +217,8 @@ func TestGeneratedMutantsAreNoticed(t *testing.T) {
 	counts := &tally{reasons: unnoticed, isUsed: map[string]bool{}}
 	for _, line := range recordedLines() {
 		var all []mutant
-		for _, c := range standardOf(line).ordinary {
-			all = append(all, standardOf(line).mutantsOf(c)...)
+		for _, c := range standardOf(line).Ordinary {
+			all = append(all, mutantsOf(standardOf(line), c)...)
 		}
 
 		for _, m := range sampleOf(random, all, 12) {
@@ -243,29 +246,29 @@ var unnoticed = map[string]string{
 		`^list-subscribing-clients\.v2 ignores|^list-(users|roles|permissions)\.v1 lacks|^get-push-state\.v1 ignores`,
 }
 
-// keepAnswers sends cases as a run with --out does. It returns the collector, whose run has the answers.
-func keepAnswers(t *testing.T, s *Sweep, target *fixtures.Target, cases []*testCase) *collector {
-	s.Answers = baseline.New()
+// keepAnswers sends cases as a run with --out does. It returns the answers.
+func keepAnswers(t *testing.T, s *Sweep, target *fixtures.Target, cases []*testcase.Case) *baseline.File {
+	s.options.Answers = baseline.New()
 	r := s.newRun(target)
-	defer r.closeClients()
+	defer r.CloseClients()
 
-	ignore := func(*testCase, *attempt) {}
-	col := r.newCollector(ignore, ignore)
-	col.sendAll(t.Context(), cases)
-	return col
+	ignore := func(*testcase.Case, *send.Attempt) {}
+	col := r.NewCollector(ignore, ignore)
+	col.SendAll(t.Context(), cases)
+	return s.options.Answers
 }
 
 // mutantsOfAnswers returns two mutants for each property of the answers of a route: it is gone, and it has another value.
-func mutantsOfAnswers(cases []*testCase, kept *baseline.File) (all []mutant) {
-	examples := map[string][]*testCase{} // by property
-	var collect func(c *testCase, value any)
-	collect = func(c *testCase, value any) {
+func mutantsOfAnswers(cases []*testcase.Case, kept *baseline.File) (all []mutant) {
+	examples := map[string][]*testcase.Case{} // by property
+	var collect func(c *testcase.Case, value any)
+	collect = func(c *testcase.Case, value any) {
 		inner, _ := value.([]any)
 		if object, isObject := value.(map[string]any); isObject {
 			for name, member := range object {
 				// The keys of some objects are data, and an archive has no properties.
 				if !strings.ContainsAny(name, "{.") && name != "files" && examples[name] == nil {
-					examples[name] = []*testCase{c}
+					examples[name] = []*testcase.Case{c}
 				}
 				if name != "files" {
 					inner = append(inner, member)
@@ -278,7 +281,7 @@ func mutantsOfAnswers(cases []*testCase, kept *baseline.File) (all []mutant) {
 	}
 
 	for _, c := range cases {
-		if attempts := kept.Cases[c.id()].Attempts; len(attempts) > 0 && !attempts[0].IsBlocked {
+		if attempts := kept.Cases[c.ID()].Attempts; len(attempts) > 0 && !attempts[0].IsBlocked {
 			var body any
 			json.Unmarshal(attempts[0].Answer.Body, &body)
 			collect(c, body)
@@ -294,15 +297,15 @@ func mutantsOfAnswers(cases []*testCase, kept *baseline.File) (all []mutant) {
 
 // isNoticedWith reports whether an answer differs from a baseline. The ordinary case comes first, because it notices most mutants.
 func (m mutant) isNoticedWith(t *testing.T, kept *baseline.File, line string, target *fixtures.Target) bool {
-	for _, cases := range [][]*testCase{m.cases[:1], m.cases[1:]} {
+	for _, cases := range [][]*testcase.Case{m.cases[:1], m.cases[1:]} {
 		s := fullSweep(line)
-		s.Baseline = kept
-		s.Answers = baseline.New()
+		s.oracle.Baseline = kept
+		s.options.Answers = baseline.New()
 		s.intercept = m.intercept
 
 		r := s.newRun(target)
-		differing := r.round(t.Context(), cases, false, func(*testCase, *attempt) {})
-		r.closeClients()
+		differing := r.Round(t.Context(), cases, send.BriefWaits, func(*testcase.Case, *send.Attempt) {})
+		r.CloseClients()
 		if len(differing) > 0 {
 			return true
 		}
@@ -314,18 +317,18 @@ func TestBaselineNoticesGeneratedMutants(t *testing.T) {
 	testenv.Long(t)
 	counts := &tally{reasons: unnoticedWithBaseline, isUsed: map[string]bool{}}
 	for _, line := range recordedLines() {
-		for _, ordinary := range sampleOf(testenv.FixedSample(), standardOf(line).ordinary, 1) {
+		for _, ordinary := range sampleOf(testenv.FixedSample(), standardOf(line).Ordinary, 1) {
 			synctest.Test(t, func(inner *testing.T) {
 				s := fullSweep(line)
-				s.Answers = baseline.New()
-				cases := slices.DeleteFunc(s.casesOf(ordinary.check()), func(c *testCase) bool { return !c.hasWholeAnswers() })
+				s.options.Answers = baseline.New()
+				cases := slices.DeleteFunc(s.casesOf(ordinary.Check()), func(c *testcase.Case) bool { return !c.HasWholeAnswers() })
 
 				target := protected.Start(inner, line)
-				kept := keepAnswers(inner, s, target, cases).run.Answers
-				unchanged := mutant{cases: cases, serve: func(r description.Request, next transport) response { return next(r) }}
+				kept := keepAnswers(inner, s, target, cases)
+				unchanged := mutant{cases: cases, serve: func(r description.Request, next send.Transport) send.Response { return next(r) }}
 				differs := func() bool { return unchanged.isNoticedWith(inner, kept, line, target) }
 				if !slices.Contains([]bool{differs(), differs(), differs()}, false) { // as in a run, a difference must repeat
-					t.Errorf("line %s: %s differs without a mutant", line, ordinary.route.ID())
+					t.Errorf("line %s: %s differs without a mutant", line, ordinary.Route.ID())
 				}
 
 				for _, m := range slices.Concat(mutantsOfRequests(cases, func(string) bool { return true }), mutantsOfAnswers(cases, kept)) {

@@ -17,6 +17,10 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/aging"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/mutants"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
@@ -29,19 +33,19 @@ type agingServer struct {
 	// uptime is its age at the start of the scenario, and latency the longest time of a request.
 	uptime, latency time.Duration
 	// change may replace an answer, at a time since the start of the test.
-	change func(route string, age time.Duration, answer *response)
+	change func(route string, age time.Duration, answer *send.Response)
 }
 
 func (server agingServer) run(t *testing.T, check string, old *baseline.File) (_ *baseline.File, result reports.BaselineComparison) {
 	s := fullSweep(server.line)
-	s.HasConsole = false
-	s.Answers = baseline.New()
-	s.Baseline = old
+	s.deployment.HasConsole = false
+	s.options.Answers = baseline.New()
+	s.oracle.Baseline = old
 	s.planned = map[string]bool{check: true}
 
 	var began time.Time
-	s.intercept = func(next transport) transport {
-		return func(r description.Request) response {
+	s.intercept = func(next send.Transport) send.Transport {
+		return func(r description.Request) send.Response {
 			time.Sleep(rand.N(server.latency + 1))
 			answer := next(r)
 			if server.change != nil {
@@ -62,9 +66,9 @@ func (server agingServer) run(t *testing.T, check string, old *baseline.File) (_
 		time.Sleep(server.uptime)
 
 		rec := engine.NewRecorder("", time.Now(), func(e reports.Event) {
-			if e.Name == comparedEvent(check) {
-				result = decodeEvent[reports.BaselineComparison](e).(reports.BaselineComparison)
-			} else if doubt := decodeEvent[agedEvent](e).(agedEvent).Doubt; doubt != "" {
+			if e.Name == judge.ComparedEvent(check) {
+				result = judge.Decode[reports.BaselineComparison](e)
+			} else if doubt := judge.Decode[judge.AgedEvent](e).Doubt; doubt != "" {
 				t.Log(doubt)
 			}
 		})
@@ -74,16 +78,16 @@ func (server agingServer) run(t *testing.T, check string, old *baseline.File) (_
 			}
 		}
 	})
-	return s.Answers, result
+	return s.options.Answers, result
 }
 
 func TestOldDataPassesOnASlowServerWhoseJobsRunAtOtherTimes(t *testing.T) {
 	type row struct{ line, check string }
 	rows := map[string]row{}
 	for _, line := range []string{"1.4", "2.5", "3.2"} {
-		for _, item := range oldItems() {
-			if line == "2.5" || newLine(line).asCase(item) != nil {
-				rows[line+" "+item.check()] = row{line, item.check()}
+		for _, item := range aging.Items() {
+			if line == "2.5" || aging.AsCase(testcase.NewLine(line), item) != nil {
+				rows[line+" "+item.Check()] = row{line, item.Check()}
 			}
 		}
 	}
@@ -143,15 +147,15 @@ func TestALateChangeOfOldDataIsNotHidden(t *testing.T) {
 	server := agingServer{line: "2.5"}
 	old, _ := server.run(t, check, nil)
 
-	server.change = func(route string, age time.Duration, answer *response) {
+	server.change = func(route string, age time.Duration, answer *send.Response) {
 		if route == "get-service" && age > late {
-			*answer = failed(io.EOF)
+			*answer = send.Failed(io.EOF)
 		}
 	}
 	_, result := server.run(t, check, old)
 	g.Expect(result.Undecided).To(Equal(1), "a read without answers")
 
-	server.change = func(_ string, age time.Duration, answer *response) {
+	server.change = func(_ string, age time.Duration, answer *send.Response) {
 		answer.Body = strings.Replace(answer.Body, `"protectThreshold":0`, fmt.Sprint(`"protectThreshold":`, int(1+age/late)), 1)
 	}
 	_, result = server.run(t, check, old)
@@ -160,9 +164,9 @@ func TestALateChangeOfOldDataIsNotHidden(t *testing.T) {
 }
 
 func TestOldConfigurationsOutlastAStalledSetup(t *testing.T) {
-	stall := func(route string, age time.Duration, answer *response) {
+	stall := func(route string, age time.Duration, answer *send.Response) {
 		if route == "publish" && age < 10*time.Second {
-			*answer = failed(io.EOF)
+			*answer = send.Failed(io.EOF)
 		}
 	}
 
@@ -171,21 +175,21 @@ func TestOldConfigurationsOutlastAStalledSetup(t *testing.T) {
 }
 
 func TestARunWarnsAboutItsIncompleteBaseline(t *testing.T) {
-	run := &reports.Run{Line: "2.5", Checks: []reports.CheckResult{{ID: "a", Area: Area, Code: answersNotKept, Reason: "late"}}}
+	run := &reports.Run{Line: "2.5", Checks: []reports.CheckResult{{ID: "a", Area: Area, Code: judge.AnswersNotKept, Reason: "late"}}}
 	NewWithT(t).Expect(Statements(run)).To(ContainElement(HaveField("Details", ConsistOf("a: late"))))
 }
 
 func TestARecordedRunKeepsItsChecksOfOldData(t *testing.T) {
-	planned := reports.PlannedCheck{Applies: true, Reads: []string{OldDataScenario}}
+	planned := reports.PlannedCheck{Applies: true, Reads: []string{aging.Scenario}}
 	log := &reports.Log{Header: reports.Header{Line: "2.5"}, Plan: reports.Plan{Checks: []reports.PlannedCheck{planned}}}
 	NewWithT(t).Expect(New(OptionsOf(log)).oldDataChecks()).To(HaveEach(HaveField("Rule.Applies", true)))
 }
 
 // With Derby, the history of a first publication has the id of its configuration only by chance.
 func TestOldDataAsksOnlyForTheIDsOfUpdatedConfigurations(t *testing.T) {
-	for _, item := range oldItems() {
+	for _, item := range aging.Items() {
 		publications := 0
-		for _, step := range item.allSteps() {
+		for _, step := range item.AllSteps() {
 			switch strings.Fields(step)[0] {
 			case "publish":
 				publications++
@@ -201,10 +205,10 @@ func TestAChangeThatOnlyOneCopyCanShowIsUndecided(t *testing.T) {
 	old, _ := agingServer{line: "2.5"}.run(t, check, nil)
 
 	var hasStalled atomic.Bool
-	change := func(route string, _ time.Duration, answer *response) {
+	change := func(route string, _ time.Duration, answer *send.Response) {
 		switch {
 		case route == "update-service" && !hasStalled.Swap(true):
-			*answer = failed(io.EOF)
+			*answer = send.Failed(io.EOF)
 		case route == "list-instances":
 			answer.Body = strings.Replace(answer.Body, `"cacheMillis":`, `"cacheMillis":1`, 1)
 		}

@@ -29,9 +29,9 @@ func TestRealRoutes(t *testing.T) {
 		}
 	}
 
-	for _, c := range standardOf(fixtures.LineOf(version)).ordinary {
-		if !slices.Contains(official, c.route.String()) {
-			t.Errorf("the sweep sends %s, which Nacos %s does not declare", c.route, version)
+	for _, c := range standardOf(fixtures.LineOf(version)).Ordinary {
+		if !slices.Contains(official, c.Route.String()) {
+			t.Errorf("the sweep sends %s, which Nacos %s does not declare", c.Route, version)
 		}
 	}
 }

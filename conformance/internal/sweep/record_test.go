@@ -17,6 +17,11 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
@@ -39,11 +44,11 @@ func connect(t *testing.T) *fixtures.Target {
 // TestRecord adds cases to the recording of a release, or records them again. It leaves data on the server.
 func TestRecord(t *testing.T) {
 	chosen := regexp.MustCompile(cmp.Or(*casesFlag, "^$"))
-	record(t, connect(t), func(c *testCase) bool { return chosen.MatchString(c.id()) })
+	record(t, connect(t), func(c *testcase.Case) bool { return chosen.MatchString(c.ID()) })
 }
 
-func record(t *testing.T, target *fixtures.Target, isChosen func(*testCase) bool) {
-	l := newLine(target.Line)
+func record(t *testing.T, target *fixtures.Target, isChosen func(*testcase.Case) bool) {
+	l := testcase.NewLine(target.Line)
 	l.Release = l.LastRecorded()
 	if release.Name(target.Version) != l.Version {
 		t.Fatalf("expected Nacos %s, found %s", l.Version, target.Version)
@@ -54,13 +59,13 @@ func record(t *testing.T, target *fixtures.Target, isChosen func(*testCase) bool
 		return
 	}
 
-	old, renewed := readRecording(l.Version), recording{}
-	var pending []*testCase
-	for _, c := range l.allCases() {
-		if isChosen(c) && !c.isHarmful {
+	old, renewed := judge.ReadRecording(l.Version), judge.Recording{}
+	var pending []*testcase.Case
+	for _, c := range l.AllCases() {
+		if isChosen(c) && c.Risk != testcase.SpoilsServer {
 			pending = append(pending, c)
-		} else if observed, exists := old[c.id()]; exists {
-			renewed[c.id()] = observed
+		} else if observed, exists := old[c.ID()]; exists {
+			renewed[c.ID()] = observed
 		}
 	}
 
@@ -68,65 +73,65 @@ func record(t *testing.T, target *fixtures.Target, isChosen func(*testCase) bool
 	writeRecording(t, l.Version, renewed)
 }
 
-func recordMySQL(t *testing.T, l *line, target *fixtures.Target, isChosen func(*testCase) bool) {
-	embedded := readRecording(l.Version)
-	cases := slices.DeleteFunc(l.allCases(), func(c *testCase) bool {
-		return !c.route.Area.InDatabase || c.class == byCaller || embedded[c.id()] == nil || !isChosen(c)
+func recordMySQL(t *testing.T, l *testcase.Line, target *fixtures.Target, isChosen func(*testcase.Case) bool) {
+	embedded := judge.ReadRecording(l.Version)
+	cases := slices.DeleteFunc(l.AllCases(), func(c *testcase.Case) bool {
+		return !c.Route.Area.InDatabase || c.Class == testcase.ByCaller || embedded[c.ID()] == nil || !isChosen(c)
 	})
 	if len(cases) == 0 {
 		t.Fatal("expected cases to record: name them with -cases, such as -cases . for all")
 	}
 
-	recorded := readRecording(l.Version + onMySQL)
+	recorded := judge.ReadRecording(l.Version + judge.OnMySQL)
 	maps.Copy(recorded, recordCases(t, l, target, cases))
-	maps.DeleteFunc(recorded, func(id string, observed []observation) bool {
+	maps.DeleteFunc(recorded, func(id string, observed []view.Observation) bool {
 		return embedded[id] == nil || slices.EqualFunc(observed, embedded[id], isSame)
 	})
-	writeRecording(t, l.Version+onMySQL, recorded)
+	writeRecording(t, l.Version+judge.OnMySQL, recorded)
 }
 
 // isSame ignores a wording that no check compares.
-func isSame(a, b observation) bool {
-	if !a.Wording.isDeliberate() && !b.Wording.isDeliberate() {
+func isSame(a, b view.Observation) bool {
+	if !a.Wording.IsDeliberate() && !b.Wording.IsDeliberate() {
 		a.Wording = b.Wording
 	}
 	return bytes.Equal(must(json.Marshal(a)), must(json.Marshal(b)))
 }
 
 // recordCases returns nil for a case without a steady answer.
-func recordCases(t *testing.T, l *line, target *fixtures.Target, cases []*testCase) recording {
-	var pending []*testCase
+func recordCases(t *testing.T, l *testcase.Line, target *fixtures.Target, cases []*testcase.Case) judge.Recording {
+	var pending []*testcase.Case
 	for _, c := range cases {
-		c.isKnown = true // as in later runs, where it decides which namespace the data of the case is in
-		if c.class == racing {
-			own := step{route: c.route, with: c.with}
-			pending = append(pending, c.ordered(own, c.rival), c.ordered(c.rival, own))
+		c.Origin = testcase.Known // as in later runs, where it decides which namespace the data of the case is in
+		if c.Class == testcase.Racing {
+			own := testcase.Step{Route: c.Route, With: c.ForRequestAndReads}
+			pending = append(pending, ordered(c, own, c.Rival), ordered(c, c.Rival, own))
 		} else {
 			pending = append(pending, c)
 		}
 	}
 
-	renewed := recording{}
+	renewed := judge.Recording{}
 	var unsteady []string
 	// Without features, the cases of callers are sent without the reads of their effect, which a recording lacks.
 	hasNone := func(string) fixtures.Support { return fixtures.Unanswered }
-	steady := observeSteadily(t, &Sweep{Options: Options{Feature: hasNone}, standard: &standard{line: l}}, target, pending)
+	steady := observeSteadily(t, newSweep(Options{Feature: hasNone}, &judge.Standard{Line: l}), target, pending)
 	for _, c := range pending {
 		observed, isSteady := steady[c]
 		observed.Before = nil
-		if c.class == byCaller { // only their outcome counts
-			observed = observation{Blocked: observed.Blocked, Answer: observed.Answer}
+		if c.Class == testcase.ByCaller { // only their outcome counts
+			observed = view.Observation{Blocked: observed.Blocked, Answer: observed.Answer}
 		}
 
 		switch {
 		case !isSteady:
-			t.Errorf("%s has another result each time", c.id())
-			unsteady = append(unsteady, c.id())
-		case observed.Blocked != "" || observed.Answer.Outcome == unanswered:
-			t.Logf("%s is left out: %+v", c.id(), observed)
-			unsteady = append(unsteady, c.id())
+			t.Errorf("%s has another result each time", c.ID())
+			unsteady = append(unsteady, c.ID())
+		case observed.Blocked != "" || observed.Answer.Outcome == compare.Unanswered:
+			t.Logf("%s is left out: %+v", c.ID(), observed)
+			unsteady = append(unsteady, c.ID())
 		default:
-			renewed[c.id()] = append(renewed[c.id()], observed)
+			renewed[c.ID()] = append(renewed[c.ID()], observed)
 		}
 	}
 
@@ -136,7 +141,7 @@ func recordCases(t *testing.T, l *line, target *fixtures.Target, cases []*testCa
 	return renewed
 }
 
-func writeRecording(t *testing.T, name string, recorded recording) {
+func writeRecording(t *testing.T, name string, recorded judge.Recording) {
 	// With a line for each case, git can show what a new recording changes.
 	var lines []string
 	for _, id := range slices.Sorted(maps.Keys(recorded)) {
@@ -147,37 +152,42 @@ func writeRecording(t *testing.T, name string, recorded recording) {
 	zipped := must(gzip.NewWriterLevel(&file, gzip.BestCompression))
 	fmt.Fprintf(zipped, "{\n%s\n}\n", strings.Join(lines, ",\n"))
 	zipped.Close()
-	if err := os.WriteFile(recordingFile(name), file.Bytes(), 0o644); err != nil {
+	if err := os.WriteFile("judge/"+judge.RecordingFile(name), file.Bytes(), 0o644); err != nil {
 		t.Fatal(err)
 	}
 }
 
 // ordered returns a race whose requests are sent one after the other.
-func (c *testCase) ordered(first, second step) *testCase {
+func ordered(c *testcase.Case, first, second testcase.Step) *testcase.Case {
 	ordered := *c
-	ordered.inOrder = []step{first, second}
+	ordered.InOrder = []testcase.Step{first, second}
 	return &ordered
 }
 
 // observeSteadily repeats each case until its result is that of the attempt before. The first attempt is on the reference server.
-func observeSteadily(t *testing.T, s *Sweep, target *fixtures.Target, cases []*testCase) map[*testCase]observation {
+func observeSteadily(t *testing.T, s *Sweep, target *fixtures.Target, cases []*testcase.Case) map[*testcase.Case]view.Observation {
 	const mostRounds = 4
-	var before map[*testCase]*attempt
-	synctest.Test(t, func(t *testing.T) { before = observe(t, s, protected.Start(t, target.Line), cases, false) })
+	var before map[*testcase.Case]*send.Attempt
+	synctest.Test(t, func(t *testing.T) { before = observe(t, s, protected.Start(t, target.Line), cases, send.BriefWaits) })
 
-	steady := map[*testCase]observation{}
+	steady := map[*testcase.Case]view.Observation{}
 	for round := range mostRounds {
 		t.Logf("round %d has %d cases", round, len(cases))
-		attempts := observe(t, s, target, cases, round > 1)
-		cases = slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool {
-			isSteady := isSame(attempts[c].observed, before[c].observed)
+		waits := send.BriefWaits
+		if round > 1 {
+			waits = send.LongWaits
+		}
+
+		attempts := observe(t, s, target, cases, waits)
+		cases = slices.DeleteFunc(slices.Clone(cases), func(c *testcase.Case) bool {
+			isSteady := isSame(attempts[c].Observed, before[c].Observed)
 			if isSteady {
-				steady[c] = attempts[c].observed
+				steady[c] = attempts[c].Observed
 			}
 			return isSteady
 		})
 		for c, a := range attempts {
-			if !a.isSlow { // otherwise its instances may have expired
+			if a.Discarded == send.Usable { // otherwise its instances may have expired
 				before[c] = a
 			}
 		}

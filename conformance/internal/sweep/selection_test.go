@@ -1,9 +1,13 @@
 package sweep
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
+)
 
 func TestEachSelectorOfACheckLoadsTheCases(t *testing.T) {
-	options := Options{Subject: Subject{Release: "2.5"}, IsUnselected: true, HasLog: true}
+	options := Options{Subject: judge.Subject{Release: "2.5"}, IsUnselected: true, HasLog: true}
 	for _, check := range New(options).Suite().Checks {
 		for end := range len(check.ID) {
 			if selector := check.ID[:end+1]; !MayBeSelected([]string{"lock, " + selector}) {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 )
 
@@ -48,13 +49,13 @@ func TestALateReadCountsOnlyIfOthersAreQuick(t *testing.T) {
 			}
 
 			r := fullSweep("2.5").newRun(target)
-			defer r.closeClients()
-			a := r.newAttempt(false)
-			a.send(t.Context(), r.steps["search-contents"], nil)
+			defer r.CloseClients()
+			a := r.NewAttempt(send.BriefWaits)
+			a.Send(t.Context(), r.Line.Steps["search-contents"], nil)
 			time.Sleep(test.others) // a control read may still be under way
 
-			if a.isSlow != test.isSlow {
-				t.Errorf("%s: expected a slow server: %t, found %t", name, test.isSlow, a.isSlow)
+			if (a.Discarded != send.Usable) != test.isSlow {
+				t.Errorf("%s: expected a slow server: %t, found %t", name, test.isSlow, a.Discarded != send.Usable)
 			}
 		})
 	}
@@ -74,8 +75,8 @@ func TestReadsGetANewStateAfterTheServerHasClosedItsIdleConnection(t *testing.T)
 		}
 
 		s := fullSweep("2.5")
-		s.intercept = func(next transport) transport {
-			return func(r description.Request) response {
+		s.intercept = func(next send.Transport) send.Transport {
+			return func(r description.Request) send.Response {
 				if !r.Route.IsWrite() {
 					time.Sleep(2 * time.Second)
 				}
@@ -84,11 +85,11 @@ func TestReadsGetANewStateAfterTheServerHasClosedItsIdleConnection(t *testing.T)
 		}
 
 		repeated := 0
-		for c, a := range observe(t, s, target, s.casesOf("config.sweep.get-client-copies.v1"), false) {
-			if a.isSlow {
+		for c, a := range observe(t, s, target, s.casesOf("config.sweep.get-client-copies.v1"), send.BriefWaits) {
+			if a.Discarded != send.Usable {
 				repeated++
-			} else if a.differs(c) {
-				t.Errorf("%s: expected the recorded answer, found %+v", c.id(), a.observed.Answer)
+			} else if a.Differs(c) {
+				t.Errorf("%s: expected the recorded answer, found %+v", c.ID(), a.Observed.Answer)
 			}
 		}
 		if repeated == 0 {

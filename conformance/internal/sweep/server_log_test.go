@@ -9,6 +9,8 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -28,8 +30,8 @@ func (s *loggingServer) errors() []fixtures.SQLError {
 	return slices.Clone(s.logged)
 }
 
-func (s *loggingServer) intercept(next transport) transport {
-	return func(r description.Request) response {
+func (s *loggingServer) intercept(next send.Transport) send.Transport {
+	return func(r description.Request) send.Response {
 		if r.Route.Name == s.failing || r.Route.Name == s.silent {
 			s.mu.Lock()
 			s.logged = append(s.logged, fixtures.SQLError{Line: len(s.logged), Text: r.Route.Name, IsOfRequest: true})
@@ -61,10 +63,10 @@ func TestOnlyErrorsOfSQLThatNoAnswerShowsAreFindingsOfTheLog(t *testing.T) {
 			target.SQLErrors = test.server.errors
 
 			var last reports.Event
-			s.newRun(target).recordLogOfRequests(t.Context(), engine.NewRecorder("", time.Now(), func(e reports.Event) { last = e }))
+			s.newRun(target).RecordLogOfRequests(t.Context(), s.standard.Ordinary, engine.NewRecorder("", time.Now(), func(e reports.Event) { last = e }))
 
-			found := decodeEvent[[]string](last).([]string)
-			if last.Name != sqlErrorsEvent || !slices.Equal(found, test.expected) {
+			found := judge.Decode[[]string](last)
+			if last.Name != judge.SQLErrorsEvent || !slices.Equal(found, test.expected) {
 				t.Errorf("%q fails: expected the errors %q, found %q in the event %q", test.server.failing, test.expected, found, last.Name)
 			}
 		})

@@ -4,37 +4,32 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-const (
-	// firstWritesEvent has the step that a further server has not accepted, or an empty text.
-	firstWritesEvent = "first writes"
-	onlyInGates      = "the check needs --out or --baseline"
-)
+const onlyInGates = "the check needs --out or --baseline"
 
 func (s *Sweep) settingScenarios() (all []engine.Scenario[*fixtures.Target]) {
-	for _, server := range s.furtherServers() {
+	for _, server := range testcase.FurtherServers(s.options.Subject.Release, s.options.HasLogin) {
 		all = append(all, engine.Scenario[*fixtures.Target]{
-			ID: server.scenarioID(), Class: engine.Shared, Need: engine.NeedsCPU, Server: server.spec(),
+			ID: server.ScenarioID(), Class: engine.Shared, Need: engine.NeedsCPU, Server: server.Spec(),
 			Duration: time.Minute, Waiting: s.timeLimit(),
 			Cases:       func() int { return s.countAttemptsOn(server) },
-			Description: fmt.Sprintf("A further server runs with other %s, and gets the cases that show their effects.", server.name),
+			Description: fmt.Sprintf("A further server runs with other %s, and gets the cases that show their effects.", server.Name),
 			Run: func(ctx context.Context, target *fixtures.Target, rec *engine.Recorder) error {
-				s.newRun(target).recordSettings(ctx, server, rec)
+				s.recordSettings(ctx, target, server, rec)
 				return nil
 			},
 		})
@@ -42,127 +37,48 @@ func (s *Sweep) settingScenarios() (all []engine.Scenario[*fixtures.Target]) {
 	return all
 }
 
-func (s *Sweep) countAttemptsOn(server *furtherServer) int {
-	onNewServer, withData := s.listCasesOn(server)
-	cases := slices.Concat(onNewServer, withData, s.casesOn(server))
-	return s.countAttempts(slices.DeleteFunc(cases, func(c *testCase) bool { return !s.planned[c.check()] }))
+// plannedOn returns the cases of the planned checks.
+func (s *Sweep) plannedOn(server *testcase.FurtherServer) testcase.ServerCases {
+	isUnplanned := func(c *testcase.Case) bool { return !s.planned[c.Check()] }
+	onNewServer, withData := s.line.ListCasesOn(server)
+
+	return testcase.ServerCases{
+		OnNewServer: slices.DeleteFunc(onNewServer, isUnplanned),
+		WithData:    slices.DeleteFunc(withData, isUnplanned),
+		Others:      slices.DeleteFunc(s.line.CasesOn(server, s.casesOf), isUnplanned),
+	}
 }
 
-// recordSettings sends the cases of a further server. The whole lists come first, because the other cases leave data.
-func (r *run) recordSettings(ctx context.Context, server *furtherServer, rec *engine.Recorder) {
-	defer r.closeClients()
-	ctx, cancel := context.WithTimeout(ctx, r.timeLimit())
+func (s *Sweep) countAttemptsOn(server *testcase.FurtherServer) int {
+	planned := s.plannedOn(server)
+	return s.newRun(nil).CountAttempts(slices.Concat(planned.OnNewServer, planned.WithData, planned.Others))
+}
+
+func (s *Sweep) recordSettings(ctx context.Context, target *fixtures.Target, server *testcase.FurtherServer, rec *engine.Recorder) {
+	ctx, cancel := context.WithTimeout(ctx, s.timeLimit())
 	defer cancel()
 
-	r.hasOtherSettings = true
-	count := func(_ *testCase, a *attempt) { a.writeCount(rec) }
-	col := r.newCollector(count, count)
-
-	onNewServer, withData := r.listCasesOn(server)
-	onNewServer = r.sendable(onNewServer)
-	withData = r.sendable(withData)
-	cases := r.sendable(r.casesOn(server))
-
-	writes := description.LoadSettings().FirstWrites
-	if server.name == description.FeaturesServer {
-		writes = slices.Concat(writes, description.LoadSettings().Lists.Data)
-	}
-
-	spec := server.spec()
-	setup := fmt.Sprint(spec.Properties, spec.Files, writes)
-	script := settingsInScript(spec)
-	all := slices.Concat(onNewServer, withData, cases)
-	for _, c := range all {
-		c.setup = setup
-		c.setupScript = script
-	}
-
-	col.sendAll(ctx, onNewServer)
-	commands, refusal := r.writeFirst(ctx, r.parse(writes))
-	rec.Fact(firstWritesEvent, refusal)
-	for _, c := range withData {
-		c.setupScript = slices.Concat(script, commands)
-	}
-
-	if refusal == "" {
-		col.sendAll(ctx, withData)
-	} else {
-		col.decide(withData) // they count as undecided
-	}
-
-	// The cases that change the whole server come last.
-	col.sendAll(ctx, slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool { return c.isHarmful }))
-	col.sendAll(ctx, slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool { return !c.isHarmful }))
-	col.writeComparisons(all, rec)
-}
-
-// sendable returns the cases that are selected, and that the server can get. Cases that run alone come last, so that no case waits
-// for them.
-func (r *run) sendable(cases []*testCase) []*testCase {
-	var beside, alone []*testCase
-	for _, c := range cases {
-		lacksGRPC := c.opensConnection() && r.Feature(fixtures.GRPC) != fixtures.Answered
-		lacksConsole := c.route.API == description.Console && r.target.Console == ""
-
-		switch {
-		case !r.planned[c.check()] || lacksGRPC || lacksConsole || r.obstacleTo(c) != "":
-		case c.isAlone:
-			alone = append(alone, c)
-		default:
-			beside = append(beside, c)
-		}
-	}
-	return slices.Concat(beside, alone)
-}
-
-// writeFirst sends each step until the server accepts it, and leaves the data there. It returns the steps as a script, or the
-// refusal at which it has given up.
-func (r *run) writeFirst(ctx context.Context, steps []step) (commands []string, refusal string) {
-	a := r.newAttempt(false)
-	maps.Copy(a.variables, fixedNames)
-
-	for _, s := range steps {
-		if r.obstacleTo(&testCase{route: s.route, with: s.with}) != "" {
-			continue
-		}
-
-		var answer response
-		isWritten := false
-		poll.Until(ctx, client.LoadTime, time.Second, func() bool {
-			answer = a.send(ctx, s.route, s.with)
-			isWritten = outcomeOf(s.route, answer.Answer) == accepted
-			return isWritten
-		})
-		if !isWritten {
-			return nil, fmt.Sprintf("%s is %s: %.200s", s.route, outcomeOf(s.route, answer.Answer), a.printable(answer.Body))
-		}
-
-		line, _ := a.scriptLine(a.sent[len(a.sent)-1])
-		commands = append(commands, line+"; sleep 1")
-	}
-
-	poll.Sleep(ctx, lateEffect) // the marker of visibility would be an entry of the lists
-	return commands, ""
+	s.newRun(target).RecordSettings(ctx, server, s.plannedOn(server), rec)
 }
 
 func (s *Sweep) settingChecks() (all []engine.Check) {
-	servers := s.furtherServers()
+	servers := testcase.FurtherServers(s.options.Subject.Release, s.options.HasLogin)
 	for _, server := range servers {
-		check := s.checkOn(server, settingCheck("start-with-"+server.name), "start and accept writes with other "+server.name)
+		check := s.checkOn(server, testcase.SettingCheck("start-with-"+server.Name), "start and accept writes with other "+server.Name)
 		check.Rule.Expected = "a server that accepts writes"
-		check.Verify = verifyFirstWrites
+		check.Verify = judge.VerifyFirstWrites
 		all = append(all, check)
 	}
 
-	all = append(all, s.checkOn(servers[0], listsCheck, "list the same entries as in the baseline"))
+	all = append(all, s.checkOn(servers[0], testcase.ListsCheck, "list the same entries as in the baseline"))
 	for _, a := range description.Load().Areas {
-		all = append(all, s.checkOn(servers[0], routesCheck(a), "answer ordinary requests as in the baseline, also with other settings"))
+		all = append(all, s.checkOn(servers[0], testcase.RoutesCheck(a), "answer ordinary requests as in the baseline, also with other settings"))
 	}
 
 	for _, setting := range description.LoadSettings().Settings {
-		at := slices.IndexFunc(servers, func(server *furtherServer) bool { return server.sendsCasesOf(setting) })
-		check := s.checkOn(servers[at], settingCheck(setting.Name), "obey the setting "+setting.Name+" as in the baseline")
-		if !s.hasSetting(setting) {
+		at := slices.IndexFunc(servers, func(server *testcase.FurtherServer) bool { return server.SendsCasesOf(setting) })
+		check := s.checkOn(servers[at], testcase.SettingCheck(setting.Name), "obey the setting "+setting.Name+" as in the baseline")
+		if !testcase.HasSetting(s.options.Subject.Release, setting) {
 			check.Rule.Applies = false
 			check.Rule.NotApplicableReason = "the setting is for Nacos " + release.MustRange(setting.Releases).String()
 			check.Rule.Obstacle = reports.ObstacleRelease
@@ -173,37 +89,27 @@ func (s *Sweep) settingChecks() (all []engine.Check) {
 }
 
 // checkOn returns a check that compares the cases of a further server with the baseline.
-func (s *Sweep) checkOn(server *furtherServer, id, duty string) engine.Check {
-	reason := s.Excluded
+func (s *Sweep) checkOn(server *testcase.FurtherServer, id, duty string) engine.Check {
+	reason := s.options.Excluded
 	if !s.keepsAnswers() {
 		reason = cmp.Or(reason, onlyInGates)
 	}
 
 	return engine.Check{
-		ID: id, Requirement: id[:strings.LastIndex(id, ".")], Scenarios: []string{server.scenarioID()}, WithFaults: true,
+		ID: id, Requirement: id[:strings.LastIndex(id, ".")], Scenarios: []string{server.ScenarioID()}, WithFaults: true,
 		Rule: engine.Rule{
 			Description: "The server should " + duty + ".", Expected: "the answers and effects of the baseline",
 			Level: reports.Should, Tier: "complete", Sources: s.sources(),
-			Applies: reason == "", NotApplicableReason: reason, Obstacle: s.ExcludedBy,
+			Applies: reason == "", NotApplicableReason: reason, Obstacle: s.options.ExcludedBy,
 		},
-		Verify: func(_ gomega.Gomega, h engine.History) { s.evaluate(&testCase{ownCheck: id}, h).decide(h) },
+		Verify: func(_ gomega.Gomega, h engine.History) { judge.Verdict(h, s.standard, &testcase.Case{OwnCheck: id}) },
 	}
 }
 
 // hadLogin is Options.HasLogin for a recorded run. The plan shows which further server had the login.
 func hadLogin(plan reports.Plan) bool {
-	limits := &furtherServer{name: description.LimitsServer}
+	limits := &testcase.FurtherServer{Name: description.LimitsServer}
 	return slices.ContainsFunc(plan.Checks, func(c reports.PlannedCheck) bool {
-		return c.ID == settingCheck("authentication") && slices.Contains(c.Reads, limits.scenarioID())
+		return c.ID == testcase.SettingCheck("authentication") && slices.Contains(c.Reads, limits.ScenarioID())
 	})
-}
-
-func verifyFirstWrites(g gomega.Gomega, h engine.History) {
-	event, exists := h.Named(firstWritesEvent).First()
-	g.Expect(exists).To(gomega.BeTrue())
-
-	if refusal := decodeEvent[string](event).(string); refusal != "" {
-		h.AddEvidence(event)
-		h.Decide(reports.Untestable, "prerequisite", "a server that accepts writes is needed, but "+refusal)
-	}
 }

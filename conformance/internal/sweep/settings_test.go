@@ -14,6 +14,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
@@ -51,10 +54,10 @@ func TestSettingsStayInsideTheRunAndNameWhatExists(t *testing.T) {
 // keepFurther is keep for the further servers, which are reference servers with a login. It sends the checks whose ids have a prefix.
 func keepFurther(t *testing.T, line, prefix string, old *baseline.File, change func(route, body string) string) (*baseline.File, reports.BaselineComparison) {
 	s := fullSweep(line)
-	s.Answers = baseline.New()
-	s.Baseline = old
-	s.intercept = func(next transport) transport {
-		return func(r description.Request) response {
+	s.options.Answers = baseline.New()
+	s.oracle.Baseline = old
+	s.intercept = func(next send.Transport) send.Transport {
+		return func(r description.Request) send.Response {
 			answer := next(r)
 			answer.Body = change(r.Route.ID(), answer.Body)
 			return answer
@@ -72,22 +75,22 @@ func keepFurther(t *testing.T, line, prefix string, old *baseline.File, change f
 
 	var sum reports.BaselineComparison
 	add := func(e reports.Event) {
-		if strings.HasSuffix(e.Name, comparedEvent("")) {
-			c := decodeEvent[reports.BaselineComparison](e).(reports.BaselineComparison)
+		if strings.HasSuffix(e.Name, judge.ComparedEvent("")) {
+			c := judge.Decode[reports.BaselineComparison](e)
 			sum.Compared += c.Compared
 			sum.Undecided += c.Undecided
 			sum.Differences = append(sum.Differences, c.Differences...)
 		}
 	}
 
-	for _, server := range s.furtherServers() {
-		if isNeeded[server.scenarioID()] {
+	for _, server := range testcase.FurtherServers(s.options.Subject.Release, s.options.HasLogin) {
+		if isNeeded[server.ScenarioID()] {
 			synctest.Test(t, func(t *testing.T) {
-				s.newRun(protected.Start(t, line)).recordSettings(t.Context(), server, engine.NewRecorder("", time.Now(), add))
+				s.recordSettings(t.Context(), protected.Start(t, line), server, engine.NewRecorder("", time.Now(), add))
 			})
 		}
 	}
-	return s.Answers, sum
+	return s.options.Answers, sum
 }
 
 func unchanged(_, body string) string { return body }
@@ -106,10 +109,10 @@ func TestFurtherServersEqualTheirBaseline(t *testing.T) {
 
 func TestFurtherServersShowChanges(t *testing.T) {
 	for _, test := range []struct{ check, route, old, now, cause string }{
-		{listsCheck, "list-namespaces.v2", `"data":[`, `"data":[{"namespace":"stray"},`, "list-namespaces lists other entries"},
-		{listsCheck, "list-users.v1", `"totalCount":`, `"totalCount":1`, "The property totalCount has another value"},
-		{settingCheck("content-size"), "get-config-details.v1", `"desc":"`, `"desc":"x`, "The property desc has another value"},
-		{settingCheck("routes-of-namespace"), "get-namespace.v2", `"quota":`, `"quota":1`, "The property quota has another value"},
+		{testcase.ListsCheck, "list-namespaces.v2", `"data":[`, `"data":[{"namespace":"stray"},`, "list-namespaces lists other entries"},
+		{testcase.ListsCheck, "list-users.v1", `"totalCount":`, `"totalCount":1`, "The property totalCount has another value"},
+		{testcase.SettingCheck("content-size"), "get-config-details.v1", `"desc":"`, `"desc":"x`, "The property desc has another value"},
+		{testcase.SettingCheck("routes-of-namespace"), "get-namespace.v2", `"quota":`, `"quota":1`, "The property quota has another value"},
 	} {
 		old, _ := keepFurther(t, "2.5", test.check, nil, unchanged)
 		_, found := keepFurther(t, "2.5", test.check, old, func(route, body string) string {
@@ -123,8 +126,8 @@ func TestFurtherServersShowChanges(t *testing.T) {
 }
 
 func TestListsWithoutTheirDataAreUndecided(t *testing.T) {
-	old, _ := keepFurther(t, "2.5", listsCheck, nil, unchanged)
-	_, found := keepFurther(t, "2.5", listsCheck, old, func(route, body string) string {
+	old, _ := keepFurther(t, "2.5", testcase.ListsCheck, nil, unchanged)
+	_, found := keepFurther(t, "2.5", testcase.ListsCheck, old, func(route, body string) string {
 		if route == "create-namespace.v1" {
 			return "false"
 		}
@@ -137,8 +140,8 @@ func TestListsWithoutTheirDataAreUndecided(t *testing.T) {
 
 func TestASecondDefaultNamespaceIsAChange(t *testing.T) {
 	const check = "namespace.sweep.list-namespaces.v2"
-	listing := func(entry string) func(description.Request, transport) response {
-		return func(r description.Request, next transport) response {
+	listing := func(entry string) func(description.Request, send.Transport) send.Response {
+		return func(r description.Request, next send.Transport) send.Response {
 			answer := next(r)
 			answer.Body = strings.Replace(answer.Body, `"data":[`, `"data":[`+entry, 1)
 			return answer
@@ -152,8 +155,8 @@ func TestASecondDefaultNamespaceIsAChange(t *testing.T) {
 
 func TestScriptOfASequenceHasItsSettingsCallersAndSteps(t *testing.T) {
 	differences := func(setting, changed string) []reports.Difference {
-		old, _ := keepFurther(t, "2.5", settingCheck(setting), nil, unchanged)
-		_, found := keepFurther(t, "2.5", settingCheck(setting), old, func(route, body string) string {
+		old, _ := keepFurther(t, "2.5", testcase.SettingCheck(setting), nil, unchanged)
+		_, found := keepFurther(t, "2.5", testcase.SettingCheck(setting), old, func(route, body string) string {
 			if strings.HasPrefix(route, changed) {
 				return strings.Replace(body, "{", `{"more":1,`, 1)
 			}

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -36,7 +38,7 @@ func reasonsWith(run *reports.Run, code string, prefix func(reports.CheckResult)
 }
 
 func warnings(run *reports.Run) []reports.Statement {
-	details := reasonsWith(run, mayBeIntended, func(reports.CheckResult) string { return "" })
+	details := reasonsWith(run, judge.MayBeIntended, func(reports.CheckResult) string { return "" })
 	if len(details) == 0 {
 		return nil
 	}
@@ -49,7 +51,7 @@ func warnings(run *reports.Run) []reports.Statement {
 }
 
 func incompleteBaseline(run *reports.Run) []reports.Statement {
-	details := reasonsWith(run, answersNotKept, func(c reports.CheckResult) string { return c.ID + ": " })
+	details := reasonsWith(run, judge.AnswersNotKept, func(c reports.CheckResult) string { return c.ID + ": " })
 	if len(details) == 0 || (run.Baseline != nil && run.Exit != reports.ExitExpected) { // such a run will not become a baseline
 		return nil
 	}
@@ -61,7 +63,7 @@ func incompleteBaseline(run *reports.Run) []reports.Statement {
 }
 
 func repetitionNote(run *reports.Run) []reports.Statement {
-	details := reasonsWith(run, passedWhenRepeated, func(c reports.CheckResult) string { return c.ID + ": " })
+	details := reasonsWith(run, judge.PassedWhenRepeated, func(c reports.CheckResult) string { return c.ID + ": " })
 	if len(details) == 0 {
 		return nil
 	}
@@ -73,22 +75,22 @@ func repetitionNote(run *reports.Run) []reports.Statement {
 }
 
 func untestedRoutes(line string, results map[string]reports.CheckResult) reports.Statement {
-	all := newLine(line)
-	reasons := description.Omissions(all.served)
+	all := testcase.NewLine(line)
+	reasons := description.Omissions(all.Served)
 	isTested := map[string]bool{}
 
 	for _, r := range description.Load().Routes {
-		if !all.serves(r) {
+		if !all.Serves(r) {
 			continue
 		}
-		route, result := r.String(), results[examplesOf(r)[0].check()]
+		route, result := r.String(), results[testcase.ExamplesOf(r)[0].Check()]
 		isTested[route] = isTested[route] || result.Verdict == reports.Pass || result.Verdict == reports.Fail
 		reasons[route] = cmp.Or(result.Reason, "not selected")
 	}
 
 	tested := 0
 	untested := map[string][]string{} // by reason
-	for _, route := range all.served {
+	for _, route := range all.Served {
 		if isTested[route] {
 			tested++
 			continue
@@ -97,7 +99,7 @@ func untestedRoutes(line string, results map[string]reports.CheckResult) reports
 		untested[reason] = append(untested[reason], route)
 	}
 
-	share := fmt.Sprintf("Generated requests (--select sweep) have tested %d of the %d routes of release line %s.", tested, len(all.served), line)
+	share := fmt.Sprintf("Generated requests (--select sweep) have tested %d of the %d routes of release line %s.", tested, len(all.Served), line)
 	statement := reports.Statement{Topic: reports.TopicSweep, Kind: reports.StatementNote, Text: share + " Left out:", ShortText: share}
 	for _, reason := range slices.Sorted(maps.Keys(untested)) {
 		routes := untested[reason]
@@ -115,7 +117,7 @@ func (s *Sweep) LeftOut() (statements []reports.Statement) {
 	for _, cases := range s.selected {
 		total += len(cases)
 		for _, c := range cases {
-			counts[s.obstacleTo(c)]++
+			counts[s.deployment.ObstacleTo(c)]++
 		}
 	}
 	delete(counts, "")

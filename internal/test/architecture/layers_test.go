@@ -48,6 +48,11 @@ var rules = slices.Concat(
 			from: ofServers, never: []string{"refserver"}, except: serverData,
 		},
 		{says: "the engine knows nothing about Nacos", from: []string{"conformance/engine"}, never: []string{"fixtures", "wire"}},
+		{
+			says:  "the sweep makes and judges its cases without the code that sends them",
+			from:  below("conformance/internal/sweep", "judge", "testcase", "view"),
+			never: below("conformance", "client", "internal/sweep/aging", "internal/sweep/send"),
+		},
 		{says: "domains know no transport", from: domains, never: transports},
 	},
 	independent("products share only the engine and the catalogue", products, "conformance/engine", "conformance/requirements"),

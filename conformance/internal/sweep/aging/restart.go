@@ -1,0 +1,135 @@
+package aging
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/wire"
+)
+
+// firstCleaning is the time from the start of Nacos to its first search for empty services, and cleaningPeriod the time to the next.
+// Source: nacos 2.5.1 naming/core/v2/cleaner/EmptyServiceAutoCleanerV2.java
+const (
+	firstCleaning  = 30 * time.Second
+	cleaningPeriod = time.Minute
+)
+
+// RecordAfterRestart stores the items of naming twice, because Nacos loads a snapshot with other code than the log after it.
+func RecordAfterRestart(ctx context.Context, r *send.Run, planned map[string]bool, rec *engine.Recorder) error {
+	if r.Target.Restart == nil {
+		return engine.NotApplicable("the check restarts the server: use --dist or --process")
+	}
+
+	r.AllowRequests(oldRequests)
+	inSnapshot := oldGroups(ctx, r, rec, planned, RestartedScenario, " before a snapshot")
+	inLog := oldGroups(ctx, r, rec, planned, RestartedScenario, " after a snapshot")
+	defer closeGroups(r, slices.Concat(inSnapshot, inLog))
+
+	inLog = slices.DeleteFunc(inLog, func(g oldGroup) bool { return g.item.Area != description.NamingArea })
+	groups := slices.Concat(inSnapshot, inLog)
+
+	awaitStorage(ctx, r)
+	began := time.Now()
+	forEachCopy(ctx, inSnapshot, func(c *oldCopy) { c.create(ctx) })
+	hasSnapshotAnswer := requestSnapshot(ctx, r)
+	created := time.Now()
+	forEachCopy(ctx, inLog, func(c *oldCopy) { c.create(ctx) })
+	isLoaded := awaitStorage(ctx, r)
+
+	// A server that counts the time before its restart then finds the items expired in its first search.
+	poll.Sleep(ctx, time.Until(created.Add(cleaningPeriod-firstCleaning)))
+
+	restart := origin{began: time.Now()}
+	if err := r.Target.Restart(ctx); err != nil {
+		return engine.Untestable("a server that starts again is needed: %w", err)
+	}
+	r.CloseClients()
+	poll.Until(ctx, client.LoadTime, time.Second, isLoaded)
+	restart.ended = time.Now()
+
+	// After a quick start, the same run of a job finds the data each time.
+	if restart.ended.Sub(restart.began) >= firstCleaning {
+		restart.period = cleaningPeriod
+	}
+
+	var doubt string
+	if r.Target.RestartDoubt != nil {
+		doubt = r.Target.RestartDoubt()
+	}
+	if !hasSnapshotAnswer {
+		doubt = "the request for a snapshot got no answer"
+	}
+
+	forEachCopy(ctx, groups, func(c *oldCopy) {
+		if c.item.Area == description.NamingArea {
+			c.limit("the set-up", restart.began.Sub(began), longestCreation)
+			c.noteDoubt("%s", doubt)
+		}
+		c.commands = append(c.commands, "# restart the server")
+		c.age(ctx, &restart)
+	})
+	recordGroups(ctx, r, groups, rec)
+	return nil
+}
+
+// awaitStorage writes a service and a persistent instance, and waits until the server shows both. The returned function reads them again.
+func awaitStorage(ctx context.Context, r *send.Run) (areShown func() bool) {
+	const marker = "tck-stored"
+	writes := r.Line.Parse([]string{"create-service serviceType=false", "register ephemeral=false"})
+	if c := (&testcase.Case{Route: writes[0].Route, Given: writes}); !r.Deployment.CanGet(c) {
+		return func() bool { return true }
+	}
+
+	a := r.NewAttempt(send.BriefWaits)
+	a.Cleanup = testcase.NoUndo
+	a.Variables["metadata"] = `{"` + marker + `":"1"}`
+	areShown = func() bool {
+		service := a.Send(ctx, r.Line.Steps["get-service"], nil)
+		instance := a.Send(ctx, r.Line.Steps["get-instance"], nil)
+		return strings.Contains(service.Body, marker) && strings.Contains(instance.Body, marker)
+	}
+
+	for _, s := range writes {
+		poll.Until(ctx, longestSteps, time.Second, func() bool { return view.OutcomeOf(s.Route, a.Send(ctx, s.Route, s.With).Answer) == compare.Accepted })
+	}
+	poll.Until(ctx, longestStall, time.Second, areShown)
+	return areShown
+}
+
+var raftLeader = regexp.MustCompile(`"leader":\s*("[^"]+")`)
+
+// requestSnapshot makes a server with Raft write the snapshots that it otherwise writes every 30 minutes.
+func requestSnapshot(ctx context.Context, r *send.Run) (isAnswered bool) {
+	route := r.Line.Steps["get-self"]
+	if route == nil {
+		return true
+	}
+
+	self := r.NewAttempt(send.BriefWaits).Send(ctx, route, nil)
+	leader := raftLeader.FindStringSubmatch(self.Body)
+	if leader == nil {
+		return !self.IsMissing()
+	}
+
+	request := wire.HTTPRequest{
+		Method: http.MethodPost, Path: "/v1/core/ops/raft", Header: map[string]string{"Content-Type": "application/json"},
+		Body: fmt.Sprintf(`{"command":"doSnapshot","value":%s}`, leader[1]),
+	}
+	if route.API == "v3" {
+		request.Path = "/v3/admin/core/ops/raft"
+	}
+	return r.Target.HTTPOptions().Send(ctx, request, longestSteps).Status != 0
+}

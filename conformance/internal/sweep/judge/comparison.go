@@ -1,0 +1,208 @@
+package judge
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Results has the attempts of a scenario that keeps whole answers, and what they prove.
+type Results struct {
+	oracle *Oracle
+	// Attempts lacks the attempts in which the server was too slow, unless they equal the baseline.
+	Attempts  map[*testcase.Case][]AttemptResult
+	Decisions map[*testcase.Case]Decision
+}
+
+// NewResults returns results without attempts.
+func NewResults(o *Oracle) *Results {
+	return &Results{oracle: o, Attempts: map[*testcase.Case][]AttemptResult{}, Decisions: map[*testcase.Case]Decision{}}
+}
+
+// Comparisons returns what the cases of each check answer differently than the baseline.
+func (res *Results) Comparisons(cases []*testcase.Case) map[string]*reports.BaselineComparison {
+	byCheck := map[string]*reports.BaselineComparison{}
+	for _, c := range cases {
+		if !c.HasWholeAnswers() {
+			continue
+		}
+		if byCheck[c.Check()] == nil {
+			byCheck[c.Check()] = &reports.BaselineComparison{}
+		}
+
+		result := byCheck[c.Check()]
+		switch {
+		case !res.oracle.IsCompared(c):
+			result.NotInBaseline++
+		case res.Decisions[c].Missing > 0:
+			result.Undecided++
+		default:
+			result.Compared++
+			result.Differences = append(result.Differences, res.differences(c, result.Differences)...)
+		}
+	}
+
+	for _, result := range byCheck {
+		res.followRecordedCases(result.Differences)
+	}
+	return byCheck
+}
+
+// followRecordedCases finds the changes towards Nacos among the cases without a recording.
+// Such a case must have the very change of a recorded case of its check, and no recorded case may move away from Nacos by that change.
+func (res *Results) followRecordedCases(differences []reports.Difference) {
+	type change struct{ cause, detail string }
+
+	kinds := map[change][]reports.DifferenceKind{}
+	for _, d := range differences {
+		if len(res.oracle.Standard.Recorded[d.Case]) > 0 {
+			key := change{d.Cause, d.Detail}
+			kinds[key] = append(kinds[key], d.Kind)
+		}
+	}
+
+	for i, d := range differences {
+		ofRecorded := kinds[change{d.Cause, d.Detail}]
+		if slices.Contains(ofRecorded, reports.TowardsNacos) && !slices.Contains(ofRecorded, reports.ChangedBehaviour) {
+			differences[i].Kind = reports.TowardsNacos
+		}
+	}
+}
+
+// differences returns a difference for each cause of the changes of a case. Only the first case of a check with a cause has the requests
+// that create its data, because those are long.
+func (res *Results) differences(c *testcase.Case, earlier []reports.Difference) (all []reports.Difference) {
+	decided := res.Decisions[c]
+	for _, change := range decided.changes {
+		last := decided.proof[len(decided.proof)-1]
+		d := differenceOf(c, change)
+		d.Kind = res.kindOf(c, change, last)
+		hasCause := func(other reports.Difference) bool { return other.Cause == d.Cause && other.Kind == d.Kind }
+		if slices.ContainsFunc(all, hasCause) {
+			continue
+		}
+
+		alike := slices.DeleteFunc(slices.Clone(decided.changes), func(other baseline.Change) bool {
+			return other.Cause != d.Cause || res.kindOf(c, other, last) != d.Kind
+		})
+		d.Value = res.oracle.Baseline.Value(alike, WholeAnswers(decided.proof))
+
+		// The reads of the effect can have been sent several times. The last of them have given the answers.
+		reads := last.Commands[len(last.Commands)-len(last.Whole.Reads):]
+		d.Requests = []string{last.Commands[last.Request]}
+		switch {
+		case c.Form == testcase.Sequence: // the steps before the changed answer can be writes
+			d.Requests = append(d.Requests, reads[:change.Answer]...)
+		case c.Form == testcase.AllPages:
+			d.Requests = append(d.Requests, reads...)
+		case change.Answer > 0:
+			d.Requests = append(d.Requests, reads[change.Answer-1])
+		}
+		if !slices.ContainsFunc(earlier, func(other reports.Difference) bool { return hasCause(other) && haveSameErrors(d, other) }) {
+			d.Setup = slices.Concat(c.SetupScript, last.Commands[:last.Request])
+			d.HasSetup = true
+		}
+		all = append(all, d)
+	}
+	return all
+}
+
+// differenceOf describes a change of the case, without its kind and its requests.
+func differenceOf(c *testcase.Case, change baseline.Change) reports.Difference {
+	d := change.Difference()
+	d.Case = c.ID()
+	d.Route = c.Route.Title()
+	d.IsEffect = change.Answer > 0 && c.Route.IsWrite()
+
+	d.Answer.IsOrdinary = c.Name == testcase.Ordinary
+	d.Answer.IsOfCaller = c.Class == testcase.ByCaller
+	d.Answer.Inputs = slices.Sorted(maps.Keys(c.ForAllSteps.And(c.ForRequestAndReads).And(c.ForRequest)))
+	for _, r := range description.Load().Routes {
+		if r.ID() == change.After.Route {
+			d.Answer.Route = r.String()
+		}
+	}
+	return d
+}
+
+// haveSameErrors is false for differences with one cause that reports may list apart.
+func haveSameErrors(a, b reports.Difference) bool {
+	return a.Answer.Before.Message == b.Answer.Before.Message && a.Answer.After.Message == b.Answer.After.Message
+}
+
+func (res *Results) kindOf(c *testcase.Case, change baseline.Change, last AttemptResult) reports.DifferenceKind {
+	switch {
+	case change.Kind == baseline.NewProperty:
+		return reports.NewProperty
+	case change.Kind == baseline.OfWording:
+		return reports.NewWording
+	case res.isTowardsNacos(c, change, last):
+		return reports.TowardsNacos
+	}
+	return reports.ChangedBehaviour
+}
+
+// isTowardsNacos reports whether the new value is one that Nacos has, and the old value is none.
+func (res *Results) isTowardsNacos(c *testcase.Case, change baseline.Change, last AttemptResult) bool {
+	recorded := res.oracle.Standard.Recorded[c.ID()]
+	if len(recorded) == 0 || c.Expects == testcase.AnyAnswer || last.Whole.IsBlocked {
+		return false
+	}
+
+	if change.Kind == baseline.OfStatus {
+		fits := func(a baseline.Answer) bool {
+			return slices.ContainsFunc(recorded, func(o view.Observation) bool { return hasStatusOf(o, a, change.Answer) })
+		}
+		isOtherOutcome := (change.Before.Outcome == compare.Accepted) != (change.After.Outcome == compare.Accepted)
+		// A write that is now accepted must also have the effect of Nacos.
+		return fits(change.After) && !fits(change.Before) && !(isOtherOutcome && last.DiffersFromNacos)
+	}
+
+	fits := func(value string) bool {
+		return slices.ContainsFunc(recorded, func(o view.Observation) bool { return hasValue(o, change, value) })
+	}
+	return fits(change.New) && !fits(change.Old)
+}
+
+// viewAt returns the view of the answer or of a read, counted as in baseline.Change.
+func viewAt(o view.Observation, answer int) (_ view.Answer, exists bool) {
+	views := append([]view.Answer{o.Answer}, o.Reads...)
+	if answer >= len(views) {
+		return view.Answer{}, false
+	}
+	return views[answer], true
+}
+
+// hasStatusOf is false for a server error, because that is never what Nacos wants to answer.
+func hasStatusOf(o view.Observation, a baseline.Answer, answer int) bool {
+	recorded, exists := viewAt(o, answer)
+	found := view.WordingOf(a.Status, compare.Decode(string(a.Body)))
+
+	switch {
+	case !exists || recorded.Outcome != a.Outcome || found.IsServerError():
+		return false
+	case a.Outcome == compare.Accepted:
+		return o.Wording.Code == found.Code || o.Wording == view.Wording{} || answer > 0
+	}
+	return answer == 0 && o.Wording.Status == found.Status && o.Wording.Code == found.Code
+}
+
+func hasValue(o view.Observation, change baseline.Change, value string) bool {
+	recorded, _ := viewAt(o, change.Answer)
+	expected, exists := recorded.Facts[change.Path]
+
+	if change.Kind == baseline.OfEntries {
+		copies, _ := strconv.Atoi(expected)
+		return recorded.MayList(change.Path) && value == strconv.Itoa(copies)
+	}
+
+	text := compare.TextOf(compare.Decode(`{"value":` + value + `}`)["value"])
+	return exists && change.Kind == baseline.OfValue && (text == expected || (expected == view.Present && text != ""))
+}

@@ -1,0 +1,67 @@
+package judge
+
+import (
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
+)
+
+// FailedRequest is a request of a case that has got an error. A request of the clean-up has no RouteID.
+type FailedRequest struct {
+	Case                        *testcase.Case
+	Place, Route, RouteID, Kind string
+	IsTimeout                   bool
+}
+
+// Errors returns the errors of all attempts. It leaves out the errors that are the usual answers of their cases.
+func (res *Results) Errors(cases []*testcase.Case, failed []FailedRequest) (all []baseline.Error) {
+	add := func(r FailedRequest, isIntermittent bool) {
+		c := r.Case
+		if c.Risk == testcase.SpoilsServer && !c.Route.ChangesServer { // such cases spoil each other by chance
+			return
+		}
+		all = append(all, baseline.Error{
+			Route: r.Route, Kind: r.Kind, Place: r.Place, Check: c.Check(), IsTimeout: r.IsTimeout,
+			IsIntermittent: isIntermittent, IsNewPlace: c.HasWholeAnswers() && !res.oracle.IsCompared(c),
+		})
+	}
+
+	for _, r := range failed {
+		attempts := res.Attempts[r.Case]
+		showsError := func(a AttemptResult) bool { return a.Whole.Shows(r.RouteID, r.Kind) }
+		// An attempt whose set-up has failed, or which lacks an answer, does not show that the request can work.
+		hasWorked := func(a AttemptResult) bool { return a.Whole.IsComplete() && !showsError(a) }
+
+		isShown := slices.ContainsFunc(attempts, showsError)
+		isUsual := isShown && !slices.ContainsFunc(attempts, hasWorked)
+		if len(attempts) > 0 && !isUsual {
+			add(r, isShown)
+		}
+	}
+
+	for _, c := range cases {
+		if c.HasWholeAnswers() && c.Class != testcase.ByCaller && hasLostWrite(res.Attempts[c], res.oracle.IsCompared(c)) {
+			add(FailedRequest{Case: c, Place: c.ID(), Route: c.Route.String(), Kind: baseline.LostWrite}, true)
+		}
+	}
+	return all
+}
+
+// hasLostWrite reports whether an acknowledged write had no effect, although another attempt with the same data had an effect.
+// Without a baseline, few attempts wait for a late effect, so the next baseline gets each write that may be lost.
+func hasLostWrite(attempts []AttemptResult, isCompared bool) bool {
+	for _, lost := range attempts {
+		hasWorked := func(a AttemptResult) bool {
+			hasEffect := a.Whole.Answer.Outcome == compare.Accepted && !a.ShowsNoEffect && !a.hasError()
+			return hasEffect && slices.EqualFunc(a.Before, lost.Before, view.Answer.ShowsSameData)
+		}
+		hasWaited := !lost.MayBeLate || !isCompared
+		if lost.ShowsNoEffect && hasWaited && !lost.hasError() && slices.ContainsFunc(attempts, hasWorked) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,54 @@
+package judge
+
+import (
+	"net/http"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+)
+
+func TestAnErrorIsIntermittentOnlyIfAnotherAttemptHasWorked(t *testing.T) {
+	const read, setup = "list-users.v1", "create-user.v1"
+	failure := func(route string) baseline.Answer {
+		return baseline.Answer{Route: route, Outcome: compare.Refused, Status: http.StatusInternalServerError}
+	}
+
+	works := baseline.Attempt{Answer: baseline.Answer{Route: read, Outcome: compare.Accepted, Status: http.StatusOK}}
+	fails := baseline.Attempt{Answer: failure(read)}
+	hangs := baseline.Attempt{Answer: baseline.Answer{Route: read, Outcome: compare.Unanswered}}
+	setupFails := baseline.Attempt{IsBlocked: true, Answer: failure(setup)}
+	setupHangs := baseline.Attempt{IsBlocked: true, Answer: baseline.Answer{Route: setup, Outcome: compare.Unanswered}}
+
+	for name, test := range map[string]struct {
+		route          string
+		attempts       []baseline.Attempt
+		isIntermittent bool
+	}{
+		"always":                    {read, []baseline.Attempt{fails, fails}, false},
+		"after a failed set-up":     {read, []baseline.Attempt{setupFails, fails}, false},
+		"after a set-up that hangs": {read, []baseline.Attempt{setupHangs, fails}, false},
+		"after a timeout":           {read, []baseline.Attempt{hangs, fails}, false},
+		"once":                      {read, []baseline.Attempt{setupHangs, fails, works}, true},
+		"once in the set-up":        {setup, []baseline.Attempt{setupFails, fails}, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := standardOf("2.5")
+			c := s.ByCheck["auth.sweep."+read][0]
+			failed := []FailedRequest{{Case: c, RouteID: test.route, Kind: "status 500"}}
+
+			res := NewResults(&Oracle{Standard: s})
+			for _, whole := range test.attempts {
+				res.Attempts[c] = append(res.Attempts[c], AttemptResult{Whole: whole})
+			}
+
+			if test.isIntermittent {
+				NewWithT(t).Expect(res.Errors(nil, failed)).To(ConsistOf(HaveField("IsIntermittent", true)))
+			} else {
+				NewWithT(t).Expect(res.Errors(nil, failed)).To(BeEmpty())
+			}
+		})
+	}
+}

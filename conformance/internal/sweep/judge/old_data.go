@@ -1,0 +1,181 @@
+package judge
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// AgedStage has what the copies of an item have answered in one stage.
+type AgedStage struct {
+	// Item is the name of the item, and Steps the checksum of its description.
+	Item, Steps string
+	// Lasts is 0 if the first answers are final. MustReach is the age up to which a watched read needs answers.
+	Lasts, MustReach time.Duration
+	Cases            []AgedCase
+	Copies           []StageResult
+}
+
+// AgedCase is one read in one stage.
+type AgedCase struct {
+	ID string
+	// Route is nil for what a client has observed.
+	Route *description.Route
+	// Command repeats the read of the first copy, whose differences are reported.
+	Command string
+	// IsWatched is true for a read that is sent often.
+	IsWatched bool
+}
+
+// Compare adds the cases of a stage to a result. Differences count if all copies have some with the same cause. They need not be in
+// the same case, because chance decides which twin suffers from an incomplete key.
+func (s AgedStage) Compare(file *baseline.File, result *reports.BaselineComparison) {
+	byCopy := make([][]reports.Difference, len(s.Copies))
+	hasDoubt := slices.ContainsFunc(s.Copies, func(c StageResult) bool { return c.Doubt != "" })
+	var unlike, undecided int
+
+	for i, read := range s.Cases {
+		old := file.Cases[read.ID]
+		if old.Steps != s.Steps {
+			result.NotInBaseline++
+			continue
+		}
+
+		var isAlike, hasChanges bool
+		for n, c := range s.Copies {
+			timeline := c.Timelines[i]
+			changes := file.ChangesOverTime(old, timeline)
+			lacksEnd := read.IsWatched && !timeline.Reaches(s.MustReach)
+			isAlike = isAlike || (len(changes) == 0 && !lacksEnd && file.EndsAlike(old, timeline))
+			if c.Doubt == "" {
+				hasChanges = hasChanges || len(changes) > 0
+				byCopy[n] = append(byCopy[n], s.differences(file, c, read, changes)...)
+			}
+		}
+
+		switch {
+		case isAlike:
+			result.Compared++
+		case read.IsWatched || (hasChanges && hasDoubt): // a copy with a doubt cannot confirm the change
+			undecided++
+		default:
+			unlike++
+		}
+	}
+
+	confirmed := withCommonCause(byCopy)
+	result.Differences = append(result.Differences, confirmed...)
+	if len(confirmed) > 0 {
+		result.Compared += unlike + undecided
+	} else {
+		result.Undecided += undecided // the other reads are too rare to doubt a check, and count as not compared
+	}
+}
+
+// withCommonCause returns the differences of the first copy whose causes all copies have. Only the first of a cause keeps its set-up.
+func withCommonCause(byCopy [][]reports.Difference) (common []reports.Difference) {
+	for _, d := range byCopy[0] {
+		lacksCause := func(others []reports.Difference) bool {
+			return !slices.ContainsFunc(others, func(other reports.Difference) bool { return other.Cause == d.Cause })
+		}
+		if slices.ContainsFunc(byCopy, lacksCause) {
+			continue
+		}
+
+		if !lacksCause(common) {
+			d.Setup = nil
+			d.HasSetup = false
+		}
+		common = append(common, d)
+	}
+	return common
+}
+
+// differences returns a difference for each cause and value of the changes of a case. So an accepted value hides no later value.
+func (s AgedStage) differences(file *baseline.File, c StageResult, read AgedCase, changes []baseline.TimedChange) (all []reports.Difference) {
+	for _, timed := range changes {
+		change := timed.Change
+		var alike []baseline.Change
+		for _, other := range changes {
+			if other.Change.Cause == change.Cause && other.Age == timed.Age {
+				alike = append(alike, other.Change)
+			}
+		}
+
+		d := change.Difference()
+		d.Answer.AgedItem = s.Item
+		d.Case = read.ID
+		d.Kind = kindOverTime(change)
+		d.Value = file.Value(alike, []baseline.Attempt{{Answer: change.After}})
+		if slices.ContainsFunc(all, func(other reports.Difference) bool { return other.Cause == d.Cause && other.Value == d.Value }) {
+			continue
+		}
+
+		if s.Lasts > 0 {
+			d.Detail += fmt.Sprintf(" after %.0f s", timed.Age.Seconds())
+		}
+		if read.Route != nil {
+			d.Route = read.Route.Title()
+			d.Answer.Route = read.Route.String()
+			d.HasSetup = true
+			d.Setup = append(slices.Clone(c.Commands), testcase.SleepCommand(timed.Age))
+			d.Requests = []string{read.Command}
+		}
+		all = append(all, d)
+	}
+	return all
+}
+
+func kindOverTime(change baseline.Change) reports.DifferenceKind {
+	switch change.Kind {
+	case baseline.NewProperty:
+		return reports.NewProperty
+	case baseline.OfWording:
+		return reports.NewWording
+	}
+	return reports.ChangedBehaviour
+}
+
+// StageResult has a timeline for each read of a copy.
+type StageResult struct {
+	Timelines []baseline.Timeline
+	Commands  []string
+	Doubt     string
+}
+
+// AnswersNotKept is the reason code of a check whose answers the next baseline lacks.
+const AnswersNotKept = "answers-not-kept"
+
+// VerifyOldData decides the check of an item that has aged.
+func VerifyOldData(h engine.History, check string) {
+	var doubt string
+	for _, event := range h.Named(check).Events() {
+		doubt = cmp.Or(doubt, Decode[AgedEvent](event).Doubt)
+	}
+
+	var compared reports.BaselineComparison
+	if event, exists := h.Named(ComparedEvent(check)).First(); exists {
+		compared = Decode[reports.BaselineComparison](event)
+		h.ReportComparison(compared)
+	}
+
+	switch {
+	case compared.Undecided > 0:
+		reason := cmp.Or(doubt, "the answers differ only briefly or in one attempt, or are missing")
+		h.Decide(reports.Inconclusive, "undecided", fmt.Sprintf("%d cases are undecided, because %s", compared.Undecided, reason))
+	case compared.Compared > 0 && doubt != "":
+		h.Decide(reports.Pass, AnswersNotKept, fmt.Sprintf("%d cases, but %s", compared.Compared, doubt))
+	case compared.Compared > 0:
+		h.Decide(reports.Pass, "", fmt.Sprintf("%d cases", compared.Compared))
+	case doubt != "":
+		h.Decide(reports.Inapplicable, AnswersNotKept, "not all answers of this run can be a baseline: "+doubt)
+	}
+	h.Decide(reports.Inapplicable, reports.AnswersKept, keptForBaseline)
+}

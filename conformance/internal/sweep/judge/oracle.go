@@ -1,0 +1,76 @@
+package judge
+
+import (
+	"slices"
+	"sync"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
+)
+
+// Oracle has the answers that a run expects: the answers of its baseline, or else the recorded answers.
+type Oracle struct {
+	Standard *Standard
+	// Baseline has the answers of an earlier run, or is nil.
+	Baseline *baseline.File
+	// Deployment decides in which form a case is sent.
+	Deployment *testcase.Deployment
+
+	// checksums has the results of StepsOf.
+	checksums sync.Map
+}
+
+// Differs reports whether an attempt differs from the baseline, or else from the recording.
+func (o *Oracle) Differs(c *testcase.Case, observed view.Observation, whole baseline.Attempt) bool {
+	if old, isCompared := o.InBaseline(c); isCompared {
+		return len(o.Baseline.Changes(old, []baseline.Attempt{whole})) > 0
+	}
+	return o.DiffersFromNacos(c, observed)
+}
+
+// DiffersFromNacos is false for a case without a recording.
+func (o *Oracle) DiffersFromNacos(c *testcase.Case, observed view.Observation) bool {
+	return Compare(c, observed, o.Standard.Recorded[c.ID()]) != nil
+}
+
+// EffectDiffers is Differs for what can change by waiting.
+func (o *Oracle) EffectDiffers(c *testcase.Case, observed view.Observation, whole baseline.Attempt) bool {
+	old, isCompared := o.InBaseline(c)
+	if !isCompared {
+		return o.DiffersFromNacos(c, observed)
+	}
+
+	return slices.ContainsFunc(o.Baseline.Changes(old, []baseline.Attempt{whole}), func(change baseline.Change) bool {
+		return change.Answer > 0 && change.Kind != baseline.NewProperty && change.Kind != baseline.OfWording
+	})
+}
+
+// InBaseline returns the answers of the baseline, and false if it has none for the same requests.
+func (o *Oracle) InBaseline(c *testcase.Case) (old baseline.Case, exists bool) {
+	if o.Baseline == nil || !c.HasWholeAnswers() {
+		return old, false
+	}
+
+	old, exists = o.Baseline.Cases[c.ID()]
+	return old, exists && old.Steps == o.StepsOf(c)
+}
+
+// StepsOf returns the checksum of the requests that this run sends for a case.
+func (o *Oracle) StepsOf(c *testcase.Case) string {
+	steps, isKnown := o.checksums.Load(c)
+	if !isKnown {
+		steps = o.Deployment.FormToSend(c).Checksum()
+		o.checksums.Store(c, steps)
+	}
+	return steps.(string)
+}
+
+// IsCompared reports whether the baseline has answers for a case.
+func (o *Oracle) IsCompared(c *testcase.Case) bool {
+	_, exists := o.InBaseline(c)
+	return exists
+}
+
+// HasRecording reports whether a recorded answer holds for a case.
+func (o *Oracle) HasRecording(c *testcase.Case) bool { return len(o.Standard.Recorded[c.ID()]) > 0 }

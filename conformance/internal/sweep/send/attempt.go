@@ -1,0 +1,225 @@
+package send
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
+	"github.com/nacos-tck/nacos-tck/internal/session"
+	"github.com/nacos-tck/nacos-tck/wire"
+)
+
+const (
+	// briefPause is enough for most writes to show. A case that differs after it is repeated with the limit of the catalogue.
+	briefPause = 700 * time.Millisecond
+	// distinctPause is long enough for a database with whole seconds to give two writes different times.
+	distinctPause = 1100 * time.Millisecond
+	// reloadTime is how long a change of accounts may take: Nacos reloads them every 15 s.
+	reloadTime = 17 * time.Second
+	// instanceLife is how long an instance without heartbeats certainly stays healthy.
+	instanceLife = 14 * time.Second
+	// lateEffect is how much longer a repeated case reads, until it sees the recorded effect.
+	lateEffect = 4 * time.Second
+)
+
+// Attempt sends one case, or creates a state that several cases share. It has names of its own.
+type Attempt struct {
+	run         *Run
+	Variables   description.Variables
+	credentials wire.Credentials
+	// tokens are set in the state CallersState.
+	tokens   map[string]wire.Credentials
+	Observed view.Observation
+	// Whole has the whole answers, if the run keeps them. marks has the times and ids that each read has shown before the write.
+	Whole baseline.Attempt
+	marks []baseline.Marks
+
+	pace       Pace
+	visibility visibility
+	effect     effect
+	// The attempt has the schedule and the origin of its case.
+	schedule testcase.Schedule
+	origin   testcase.Origin
+	// Cleanup holds for the next requests.
+	Cleanup testcase.Cleanup
+
+	// renewAt is when a shared state must be created again, and zero for a state that lasts.
+	renewAt time.Time
+	// began is when the creation of a shared state has begun, and creation the time that it has taken.
+	began    time.Time
+	creation time.Duration
+	// errorsOf is the case for which errors of the server count, or nil. lastErrors has the kind of the last answer of each route.
+	errorsOf   *testcase.Case
+	lastErrors map[string]string
+	// place is the id of the case, or names the shared state.
+	place string
+
+	mu          sync.Mutex // the two requests of a race run side by side
+	Connections map[string]*session.Conn
+	changes     []*undo.Entry
+	// refused are the changes of the requests that the server has not admitted.
+	refused   []*undo.Entry
+	exchanges []exchange
+	// sent has the requests so far, and request is the index of the one that the case is about.
+	sent    []description.Request
+	request int
+	// senders has the caller of each request of a sequence, and waits the long waits after it, by the index in sent.
+	senders map[int]string
+	waits   map[int]time.Duration
+	// Discarded has the first reason why the attempt proves nothing.
+	Discarded DiscardReason
+	// serverErrors counts the answers with a status of 500 or above.
+	serverErrors atomic.Int32
+}
+
+func (a *Attempt) discard(reason DiscardReason) { a.Discarded = cmp.Or(a.Discarded, reason) }
+
+// ForgetRequests frees the requests so far, in an attempt that lasts for minutes.
+func (a *Attempt) ForgetRequests() {
+	a.sent = nil
+	a.exchanges = nil
+}
+
+func newID() string { return redact.TestID(rand.Uint32()) }
+
+// NewAttempt returns an attempt with new random names.
+func (r *Run) NewAttempt(pace Pace) *Attempt {
+	// All parts of the address have three digits, so that it is not the beginning of another one.
+	address := fmt.Sprintf("127.%d.%d.%d", 128+rand.N(64), 100+rand.N(155), 100+rand.N(155))
+	return &Attempt{
+		run: r, pace: pace, credentials: r.Target.HTTPOptions().Credentials, Connections: map[string]*session.Conn{},
+		lastErrors: map[string]string{},
+		Variables: description.Variables{
+			"id": newID(), "space": r.space, "address": address, "secret": r.secret, "connectionId": "none", "admin": r.Target.User,
+		},
+	}
+}
+
+// Names returns the replacer for the random names of the attempt.
+func (a *Attempt) Names() *strings.Replacer {
+	var pairs []string
+	for _, name := range []string{"id", "space", "address", "secret"} {
+		value := a.Variables[name]
+		pairs = append(pairs, value, "{"+name+"}", strings.ToUpper(value), "{"+strings.ToUpper(name)+"}")
+	}
+	return strings.NewReplacer(pairs...)
+}
+
+func (a *Attempt) viewer(r *description.Route) view.Reader {
+	return view.Reader{Route: r, Names: a.Names()}
+}
+
+// showsLate reports whether a route writes data that even an idle Nacos serves only after a background task.
+func showsLate(r *description.Route) bool {
+	return r.IsWrite() && (r.Area.Name == description.ConfigArea || r.Area.Name == description.NamingArea)
+}
+
+// Wait takes a step that waits: testcase.Pause or testcase.Reload.
+func (a *Attempt) Wait(ctx context.Context, kind string) {
+	switch {
+	case kind == testcase.Reload:
+		poll.Sleep(ctx, reloadTime)
+	case a.pace == LongWaits && a.visibility != atOnce:
+		a.run.waitOutVisibility(ctx)
+	case a.pace == LongWaits:
+		poll.Sleep(ctx, briefPause)
+	case a.visibility == atOnce:
+	case a.run.keepsAnswers(): // most of these cases have no recording that would show a read to be too early
+		a.catchUp(ctx)
+	default:
+		poll.Sleep(ctx, briefPause)
+	}
+}
+
+// catchUp waits until the server shows the writes so far.
+func (a *Attempt) catchUp(ctx context.Context) {
+	areVisible := a.run.awaitEarlierWrites(ctx)
+	if !areVisible {
+		a.discard(unseenWrites)
+	}
+}
+
+// Create sends the steps of a state, up to the first that fails.
+func (a *Attempt) Create(ctx context.Context, steps []testcase.Step) {
+	needsPause := false
+	for _, s := range steps {
+		if s.Route == nil {
+			if needsPause || s.Wait == testcase.Reload {
+				a.Wait(ctx, s.Wait)
+			}
+			needsPause = false
+			continue
+		}
+
+		answer := a.sendPastCache(ctx, s)
+		result := view.OutcomeOf(s.Route, answer.Answer)
+		if result == compare.Accepted && !a.TakeYields(s.Route, answer.Body) {
+			result = compare.Refused
+		}
+		if result != compare.Accepted {
+			a.block(s, answer, result)
+			return
+		}
+		needsPause = true
+	}
+
+	if first := a.Connections[""]; first != nil {
+		a.Variables["connectionId"] = first.ID
+	}
+	if needsPause {
+		a.Wait(ctx, testcase.Pause)
+	}
+}
+
+// block notes the step that has failed to create the state.
+func (a *Attempt) block(s testcase.Step, answer Response, result compare.Outcome) {
+	a.Observed = view.Observation{
+		Blocked: s.Route.String(), Answer: view.Answer{Outcome: result}, Wording: a.viewer(s.Route).Wording(answer.Answer, result),
+	}
+	a.Whole = baseline.Attempt{IsBlocked: true}
+	a.Whole.Answer, _ = a.ReadWhole(a.WholeReader(s.Route, s.With), answer)
+	a.request = len(a.sent) - 1
+}
+
+// TakeYields sets the variables that a step yields. It returns false if the answer lacks a property that a template names.
+func (a *Attempt) TakeYields(r *description.Route, body string) bool {
+	for variable, template := range r.Yields {
+		// Ids have more digits than a decoded number keeps.
+		property := regexp.QuoteMeta(r.Area.Expand(template, a.Variables))
+		found := regexp.MustCompile(`"` + property + `":\s*("[^"]*"|\{[^}]*\}|[^\s,}]+)`).FindStringSubmatch(body)
+
+		if found != nil && found[1] != "null" {
+			a.Variables[variable] = strings.Trim(found[1], `"`)
+		} else if strings.Contains(template, "{") {
+			return false
+		}
+	}
+	return true
+}
+
+// sendPastCache repeats a step that the server refuses because its cache of accounts lacks the user or the role so far.
+func (a *Attempt) sendPastCache(ctx context.Context, s testcase.Step) Response {
+	deadline := time.Now().Add(reloadTime)
+	for {
+		answer := a.Send(ctx, s.Route, s.With)
+		isEarly := s.Route.Area.Name == description.AuthArea && strings.Contains(answer.Body, "not found")
+		if !isEarly || time.Now().After(deadline) {
+			return answer
+		}
+		poll.Sleep(ctx, time.Second)
+	}
+}

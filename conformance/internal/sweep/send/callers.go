@@ -1,0 +1,48 @@
+package send
+
+import (
+	"context"
+
+	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/wire"
+)
+
+// logIn gets the tokens of the users that the attempt has created.
+func (a *Attempt) logIn(ctx context.Context) {
+	a.tokens = map[string]wire.Credentials{"forger": client.Token("forged")}
+	login := a.run.Line.Steps["login"]
+
+	for _, who := range testcase.Callers {
+		if !who.HasAccount || a.Observed.Blocked != "" {
+			continue
+		}
+		with := description.Variables{"username": "tck-" + who.Name + "-{id}"}
+		answer := a.Send(ctx, login, with)
+		token := answer.Grant().AccessToken
+		if token == "" {
+			a.block(testcase.Step{Route: login, With: with}, answer, compare.Refused)
+		}
+		a.tokens[who.Name] = client.Token(token)
+	}
+}
+
+// protectedAPIs returns the values of authSwitch for which the server forbids any read without a token.
+func (r *Run) protectedAPIs(ctx context.Context, ordinary []*testcase.Case) map[string]bool {
+	a := r.NewAttempt(BriefWaits)
+	a.credentials = nil
+	defer a.close(ctx)
+
+	protected := map[string]bool{}
+	for _, c := range ordinary {
+		probe := c.Route
+		isRead := !probe.IsWrite() && probe.Access != testcase.Anybody && probe.Shows == nil
+		hasPort := probe.API != description.Console || r.Target.Console != ""
+		if isRead && hasPort && !protected[probe.AuthSwitch()] && r.Deployment.CanGet(c) {
+			protected[probe.AuthSwitch()] = a.Send(ctx, probe, nil).IsRefused()
+		}
+	}
+	return protected
+}

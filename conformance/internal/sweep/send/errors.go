@@ -1,0 +1,72 @@
+package send
+
+import (
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/session"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// noteError notes the error in the answer to a step, if it has one. The connection is nil over HTTP.
+func (a *Attempt) noteError(r *description.Route, conn *session.Conn, answer api.Answer, took time.Duration) {
+	kind := baseline.ServerError(answer)
+	if answer.IsMissing() && !IsClosed(conn) { // a busy Nacos closes idle connections
+		kind = baseline.NoAnswer
+	}
+	a.noteRequest(judge.FailedRequest{Route: r.String(), RouteID: r.ID(), Kind: kind, IsTimeout: baseline.MayBeTimeout(took, answer.Body)})
+}
+
+// noteCleanupError is noteError for a request of the clean-up.
+func (a *Attempt) noteCleanupError(r wire.HTTPRequest, x wire.HTTPExchange) {
+	if a.errorsOf != nil && a.errorsOf.Class == testcase.Racing { // chance has decided what there is to delete
+		return
+	}
+
+	a.noteRequest(judge.FailedRequest{
+		Route: r.Method + " " + r.Path, Kind: baseline.ServerError(api.HTTPAnswer(x)), IsTimeout: baseline.MayBeTimeout(x.Received.Sub(x.Sent), x.Body),
+	})
+}
+
+// noteRequest keeps a request whose kind is not empty. Errors of a route in a row count once, because an attempt retries.
+func (a *Attempt) noteRequest(r judge.FailedRequest) {
+	if a.errorsOf == nil || !a.run.keepsAnswers() {
+		return
+	}
+
+	a.run.failedMu.Lock()
+	defer a.run.failedMu.Unlock()
+
+	if r.Kind != "" && r.Kind != a.lastErrors[r.Route] {
+		r.Case = a.errorsOf
+		r.Place = a.place
+		a.run.failedRequests = append(a.run.failedRequests, r)
+	}
+	if !r.IsTimeout { // a timeout must not hide the error after it
+		a.lastErrors[r.Route] = r.Kind
+	}
+}
+
+// IsClosed is false for a nil connection.
+func IsClosed(conn *session.Conn) bool {
+	if conn == nil {
+		return false
+	}
+
+	select {
+	case <-conn.Lost():
+		return true
+	default:
+		return false
+	}
+}
+
+// provesLoss reports whether this attempt alone shows a lost write. In a run with a baseline, a write that has ended with its connection
+// only counts among the errors, because one dropped connection is no change.
+func (a *Attempt) provesLoss() bool {
+	return a.effect == lost && (a.run.Oracle.Baseline == nil || !a.hasLostConnection())
+}

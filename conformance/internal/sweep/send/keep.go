@@ -1,0 +1,212 @@
+package send
+
+import (
+	"context"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+)
+
+// WholeReader returns the reader for the whole answer to a request.
+func (a *Attempt) WholeReader(r *description.Route, with description.Variables) baseline.Reader {
+	if !a.run.keepsAnswers() {
+		return baseline.Reader{}
+	}
+
+	return baseline.Reader{
+		Route: r.ID(), Names: a.Names(), User: a.run.Target.User, IsWrite: r.IsWrite(), IsAboutServer: r.Shows != nil,
+		ShowsOthers: r.ShowsOthers || isOutsideOwnNamespace(r, a.Variables.And(with)), HasOtherSettings: a.run.hasOtherSettings,
+	}
+}
+
+// isOutsideOwnNamespace reports whether a request is for the default namespace or for all, which have the data of others.
+func isOutsideOwnNamespace(r *description.Route, v description.Variables) bool {
+	isOutside := func(key string) bool {
+		return r.Area.Parameters[key] != nil && !strings.HasPrefix(strings.ToLower(r.Area.Expand("{"+key+"}", v)), "tck-")
+	}
+	return isOutside("namespace") || isOutside("searchedNamespace")
+}
+
+// ReadWhole returns zero values unless the run keeps whole answers.
+func (a *Attempt) ReadWhole(reader baseline.Reader, answer Response) (baseline.Answer, baseline.Marks) {
+	if !a.run.keepsAnswers() {
+		return baseline.Answer{}, nil
+	}
+	return reader.Read(answer.Answer, answer.header)
+}
+
+// Collector sends cases until their whole answers are confirmed: by the baseline, or by another attempt.
+type Collector struct {
+	run *Run
+	// record is for the attempts that checks evaluate, and count for the others.
+	record, count func(*testcase.Case, *Attempt)
+
+	mu      sync.Mutex
+	results *judge.Results
+}
+
+// NewCollector returns a collector that passes each attempt to record or to count.
+func (r *Run) NewCollector(record, count func(*testcase.Case, *Attempt)) *Collector {
+	return &Collector{run: r, record: record, count: count, results: judge.NewResults(r.Oracle)}
+}
+
+// SendAll sends the cases. Afterwards the answers are in Run.Answers.
+func (col *Collector) SendAll(ctx context.Context, cases []*testcase.Case) {
+	var differing []*testcase.Case
+	var rounds sync.WaitGroup
+	rounds.Go(func() { differing = col.run.Round(ctx, cases, BriefWaits, col.keepAnd(col.record)) })
+	for _, further := range col.furtherRounds(cases) {
+		rounds.Go(func() { col.run.Round(ctx, further, BriefWaits, col.keepAnd(col.count)) })
+	}
+	rounds.Wait()
+
+	differing = slices.DeleteFunc(differing, col.run.Oracle.IsCompared)
+	col.run.repeatDiffering(ctx, differing, col.keepAnd(col.record))
+	col.noteOrders(cases)
+
+	// A server that is slow in all rounds leaves cases undecided.
+	const mostRounds = 5
+	cases = slices.DeleteFunc(slices.Clone(cases), func(c *testcase.Case) bool { return !c.HasWholeAnswers() })
+	pending := col.decide(cases)
+	for round := 0; round < mostRounds && len(pending) > 0; round++ {
+		col.repeat(ctx, pending)
+		col.noteOrders(pending)
+		pending = col.decide(cases)
+	}
+	col.run.Round(ctx, col.besideErrors(cases), BriefWaits, col.keepAnd(col.count))
+
+	for _, c := range cases {
+		if d := col.results.Decisions[c]; d.Missing == 0 {
+			col.run.Answers.Add(c.ID(), baseline.Case{Steps: col.run.Oracle.StepsOf(c), Attempts: d.Answers})
+		}
+	}
+}
+
+// decide renews the decisions, and returns the cases that need further attempts.
+func (col *Collector) decide(cases []*testcase.Case) (pending []*testcase.Case) {
+	differing := map[string]int{} // by check
+	for _, c := range cases {
+		attempts := col.results.Attempts[c]
+		if col.run.Oracle.IsCompared(c) && len(attempts) > judge.Repetitions && !slices.ContainsFunc(attempts, judge.AttemptResult.IsAsExpected) {
+			differing[c.Check()]++
+		}
+	}
+
+	for _, c := range cases {
+		if old, isCompared := col.run.Oracle.InBaseline(c); isCompared {
+			col.results.Decisions[c] = judge.DecideDifference(col.run.Oracle.Baseline, old, col.results.Attempts[c], differing[c.Check()])
+		} else {
+			col.results.Decisions[c] = judge.DecideAnswers(col.run.Answers, col.results.Attempts[c], col.isCostly(c))
+		}
+
+		if col.results.Decisions[c].Missing > 0 {
+			pending = append(pending, c)
+		}
+	}
+	return pending
+}
+
+// furtherRounds returns the cases of the rounds beside the first one: a second attempt at each case that the baseline cannot confirm,
+// and samples of the order of each list.
+func (col *Collector) furtherRounds(cases []*testcase.Case) [][]*testcase.Case {
+	var second, samples []*testcase.Case
+	for _, c := range cases {
+		if c.HasWholeAnswers() && !col.run.Oracle.IsCompared(c) && !col.isCostly(c) {
+			second = append(second, c)
+		}
+
+		r := c.Route
+		showsItems := c.Name == testcase.Ordinary && c.Expects != testcase.SameWording && !r.IsWrite() && r.Given != "" && r.Access != testcase.Anybody
+		if showsItems && (col.run.Deployment.MayLeaveData || !r.Area.InDatabase) {
+			samples = append(samples, c)
+		}
+	}
+
+	slices.Reverse(second) // so that one bad moment of the server does not meet both attempts
+	return append(slices.Repeat([][]*testcase.Case{samples}, baseline.OrderSamples), second)
+}
+
+// isCostly reports whether each attempt leaves rows on a server that outlasts the run. One attempt that fits the recording is then enough.
+func (col *Collector) isCostly(c *testcase.Case) bool {
+	return !col.run.Deployment.MayLeaveData && c.Route.IsWrite() && c.Route.Area.Name == description.ConfigArea
+}
+
+var missingRole = regexp.MustCompile(`role .* not found`)
+
+// keepAnd returns a function for round that keeps an attempt, and passes it on.
+func (col *Collector) keepAnd(next func(*testcase.Case, *Attempt)) func(*testcase.Case, *Attempt) {
+	return func(c *testcase.Case, a *Attempt) {
+		r := judge.AttemptResult{
+			Whole: a.Whole, Differs: a.Differs(c), DiffersFromNacos: a.run.Oracle.DiffersFromNacos(c, a.Observed),
+			WaitsLong: a.pace == LongWaits, Before: a.Observed.Before,
+			ShowsNoEffect: a.visibility != atOnce && a.Observed.Answer.Outcome == compare.Accepted && a.Observed.IsUnchanged(),
+			MayBeLate:     a.effect != lost && a.pace != LongWaits,
+			MissesRole:    missingRole.Match(a.Whole.Answer.Body),
+		}
+		if r.Differs && col.run.Oracle.IsCompared(c) {
+			r.Commands = a.commands(c)
+			r.Request = a.request
+		}
+
+		col.mu.Lock()
+		defer col.mu.Unlock()
+		if a.Discarded == Usable || (col.run.Oracle.IsCompared(c) && !r.Differs) {
+			col.results.Attempts[c] = append(col.results.Attempts[c], r)
+		}
+		next(c, a)
+	}
+}
+
+func (col *Collector) noteOrders(cases []*testcase.Case) {
+	for _, c := range cases {
+		col.run.Answers.NoteOrders(judge.WholeAnswers(col.results.Attempts[c]))
+	}
+}
+
+// repeat makes the missing attempts at each case. Each round has new names.
+func (col *Collector) repeat(ctx context.Context, cases []*testcase.Case) {
+	var lists [][]*testcase.Case
+	for _, c := range cases {
+		for i := range col.results.Decisions[c].Missing {
+			if i == len(lists) {
+				lists = append(lists, nil)
+			}
+			lists[i] = append(lists[i], c)
+		}
+	}
+
+	// A check that has a recording counts the repetitions of its cases, so it does not get these.
+	note := col.keepAnd(func(c *testcase.Case, a *Attempt) {
+		if col.run.Oracle.IsCompared(c) {
+			col.record(c, a)
+		} else {
+			col.count(c, a)
+		}
+	})
+
+	var rounds sync.WaitGroup
+	for _, list := range lists {
+		rounds.Go(func() { col.run.Round(ctx, list, LongWaits, note) })
+	}
+	rounds.Wait()
+}
+
+// besideErrors returns the cases with one attempt whose check has met an intermittent error. The baseline has had two attempts at each,
+// and a second attempt tells an accident from a route that fails seldom.
+func (col *Collector) besideErrors(cases []*testcase.Case) []*testcase.Case {
+	hasError := map[string]bool{} // by check
+	for _, e := range col.results.Errors(cases, col.run.failedRequests) {
+		hasError[e.Check] = hasError[e.Check] || (e.IsIntermittent && !e.IsTimeout)
+	}
+
+	return slices.DeleteFunc(slices.Clone(cases), func(c *testcase.Case) bool {
+		return !hasError[c.Check()] || !col.run.Oracle.IsCompared(c) || col.isCostly(c) || len(col.results.Attempts[c]) != 1
+	})
+}

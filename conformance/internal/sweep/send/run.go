@@ -1,0 +1,387 @@
+// Package send makes attempts at cases, deletes their data, and writes the events that package judge reads.
+// Run.Record shows the steps.
+package send
+
+import (
+	"context"
+	"crypto/rand"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+const (
+	// mostCases is how many cases of a scenario are under way. Nearly all of them wait.
+	mostCases = 128
+	// mostKeptCases is mostCases for a run that keeps whole answers, and has several times as many attempts.
+	mostKeptCases = 640
+	// mostRequests is how many of them have a request on the server, so that the timed scenarios beside them are not disturbed.
+	mostRequests = 3
+	// raceChances is how many attempts one repetition of a race can have.
+	raceChances = 5
+)
+
+// Run sends the cases of one scenario to a server.
+type Run struct {
+	Line       *testcase.Line
+	Deployment *testcase.Deployment
+	Oracle     *judge.Oracle
+	// Answers gets the whole answers, or is nil.
+	Answers *baseline.File
+	// Intercept lets tests change requests and answers. It can be nil.
+	Intercept func(next Transport) Transport
+
+	Target *fixtures.Target
+	// space is the random part of the namespace that the cases share, and secret the password of their users.
+	space, secret string
+	// hasOtherSettings is true on a server of FurtherServers.
+	hasOtherSettings bool
+	// turns limits the requests on the server, places the cases under way, and alone the cases that must not run side by side.
+	turns, places, alone chan struct{}
+
+	clientsMu sync.Mutex
+	clients   map[clientKey]*wire.HTTPClient
+
+	// earlierReads has the results that readOneBefore shares.
+	earlierReads sync.Map
+
+	failedMu       sync.Mutex
+	failedRequests []judge.FailedRequest
+}
+
+type clientKey struct {
+	isConsole, isAnonymous bool
+	token                  client.Token
+}
+
+// NewRun returns a run that keeps whole answers unless answers is nil.
+func NewRun(target *fixtures.Target, d *testcase.Deployment, oracle *judge.Oracle, answers *baseline.File) *Run {
+	places := mostCases
+	if answers != nil && d.MayLeaveData {
+		places = mostKeptCases
+	}
+
+	return &Run{
+		Line: d.Line, Deployment: d, Oracle: oracle, Answers: answers, Target: target,
+		space: newID(), secret: strings.ToLower(rand.Text()),
+		turns: make(chan struct{}, mostRequests), places: make(chan struct{}, places), alone: make(chan struct{}, 1),
+		clients: map[clientKey]*wire.HTTPClient{},
+	}
+}
+
+func (r *Run) keepsAnswers() bool { return r.Answers != nil }
+
+// AllowRequests sets how many requests may be on the server at once. Call it before the first request.
+func (r *Run) AllowRequests(most int) { r.turns = make(chan struct{}, most) }
+
+// CloseClients closes the HTTP connections of the run.
+func (r *Run) CloseClients() {
+	for _, c := range r.clients {
+		c.Close()
+	}
+}
+
+// TakeTurn waits until the server may get another request.
+func (r *Run) TakeTurn() (end func()) {
+	r.turns <- struct{}{}
+	return func() { <-r.turns }
+}
+
+func (r *Run) httpClient(isConsole bool, credentials wire.Credentials) *wire.HTTPClient {
+	key := clientKey{isConsole: isConsole, isAnonymous: credentials == nil}
+	key.token, _ = credentials.(client.Token)
+
+	r.clientsMu.Lock()
+	defer r.clientsMu.Unlock()
+	if r.clients[key] == nil {
+		o := r.Target.HTTPOptions()
+		o.Credentials = credentials
+		if isConsole {
+			o.Address = r.Target.Console
+			o.ContextPath = ""
+		}
+		r.clients[key] = wire.NewHTTPClient(o)
+	}
+	return r.clients[key]
+}
+
+// waitOutVisibility waits as long as the catalogue allows a write to take, and longer while the server lags.
+func (r *Run) waitOutVisibility(ctx context.Context) {
+	unrecorded := engine.NewRecorder("", time.Now(), func(reports.Event) {})
+	_ = client.Run(ctx, r.Target, unrecorded, api.AnyHTTP, (*client.Session).WaitOutVisibilityLimit) // it has no prerequisites
+}
+
+// awaitEarlierWrites waits until the server shows the writes so far. It returns false if the server is too slow for that.
+func (r *Run) awaitEarlierWrites(ctx context.Context) (areVisible bool) {
+	unrecorded := engine.NewRecorder("", time.Now(), func(reports.Event) {})
+	wait := func(s *client.Session) { areVisible = s.AwaitEarlierWrites(distinctPause) }
+	_ = client.Run(ctx, r.Target, unrecorded, api.AnyHTTP, wait) // it has no prerequisites
+	return areVisible
+}
+
+// repeatDiffering repeats all cases that differ from the recording, because an excuse names each failing case.
+// A few cases of each check come first, so that a slow server gets its verdicts.
+func (r *Run) repeatDiffering(ctx context.Context, differing []*testcase.Case, record func(*testcase.Case, *Attempt)) {
+	const firstCases = 4
+
+	var first, later []*testcase.Case
+	taken := map[string]int{}
+	for _, c := range differing {
+		taken[c.Check()]++
+		if taken[c.Check()] <= firstCases {
+			first = append(first, c)
+		} else if c.Binding != testcase.NoDifferences {
+			later = append(later, c)
+		}
+	}
+
+	for _, cases := range [][]*testcase.Case{first, later} {
+		for range judge.Repetitions {
+			cases = r.Round(ctx, cases, LongWaits, record)
+		}
+	}
+}
+
+// sharedState names a state that several cases use.
+type sharedState struct {
+	area *description.Area
+	name string
+	// namespace describes the namespace of its data, if that is not the ordinary one.
+	namespace string
+	// hasOwnSpace is true if no other state is in its namespace, so that its lists do not show the data of other cases.
+	hasOwnSpace bool
+}
+
+// twinsState has the data that most reads share.
+const twinsState = "twins"
+
+// shared returns the state that a case does not create for itself, with its steps. The name is empty if there is none.
+func (r *Run) shared(c *testcase.Case) (sharedState, []testcase.Step) {
+	area := c.Route.Area
+	switch {
+	case c.Form == testcase.Sequence:
+		return sharedState{area: area}, nil
+	case c.Class == testcase.ByCaller:
+		area = description.Load().Operations["login"].Area
+		return sharedState{area: area, name: testcase.CallersState, hasOwnSpace: true}, r.Line.Parse(area.States[testcase.CallersState])
+	case c.Route.IsWrite():
+		return sharedState{area: area, name: c.Route.Needs, hasOwnSpace: c.Route.Needs != ""}, r.Line.Parse(area.States[c.Route.Needs])
+	}
+
+	hasOwnSpace := c.State == twinsState || c.Origin != testcase.Known
+	return sharedState{area: area, name: c.State, namespace: fmt.Sprint(c.ForAllSteps), hasOwnSpace: hasOwnSpace}, c.Given
+}
+
+// Round makes one attempt at each case, and returns the cases that differ. Calls of record do not overlap.
+func (r *Run) Round(ctx context.Context, cases []*testcase.Case, pace Pace, record func(*testcase.Case, *Attempt)) []*testcase.Case {
+	byState := map[sharedState][]*testcase.Case{}
+	steps := map[sharedState][]testcase.Step{}
+	for _, c := range cases {
+		state, given := r.shared(c)
+		byState[state] = append(byState[state], c)
+		steps[state] = given
+	}
+
+	var mu sync.Mutex
+	differs := map[*testcase.Case]bool{}
+	note := func(c *testcase.Case, a *Attempt) {
+		isDifferent := a.Differs(c)
+		mu.Lock()
+		defer mu.Unlock()
+		differs[c] = isDifferent
+		record(c, a)
+	}
+
+	var states sync.WaitGroup
+	for state, group := range byState {
+		states.Go(func() {
+			for len(group) > 0 && ctx.Err() == nil {
+				owner := r.NewAttempt(pace)
+				owner.createShared(ctx, state, steps[state], group[0])
+				group = owner.attemptAll(ctx, group, note)
+				owner.close(ctx)
+			}
+		})
+	}
+	states.Wait()
+
+	return slices.DeleteFunc(slices.Clone(cases), func(c *testcase.Case) bool { return !differs[c] })
+}
+
+func (a *Attempt) createShared(ctx context.Context, state sharedState, steps []testcase.Step, example *testcase.Case) {
+	a.errorsOf = example
+	a.place = "the state " + state.name
+	if !example.Route.IsWrite() {
+		maps.Copy(a.Variables, example.ForAllSteps)
+	}
+	if state.hasOwnSpace {
+		a.Variables["space"] = a.Variables["id"]
+	}
+
+	began := time.Now()
+	// Not every server keeps instances for as long as their metadata asks, and no recording would show that they have expired.
+	if a.run.keepsAnswers() && state.area.Name == description.NamingArea && len(steps) > 0 {
+		a.renewAt = began.Add(instanceLife - SlowAnswer)
+	}
+
+	a.Create(ctx, steps)
+	switch state.name {
+	case testcase.CallersState:
+		a.logIn(ctx)
+	case twinsState:
+		a.run.waitOutVisibility(ctx) // hundreds of cases would have to be repeated
+	}
+	a.creation = time.Since(began)
+	a.began = began
+}
+
+// attemptAll makes an attempt at each case, beside the shared state that the receiver has created.
+// It returns the cases for which that state has become too old.
+func (a *Attempt) attemptAll(ctx context.Context, cases []*testcase.Case, record func(*testcase.Case, *Attempt)) (rest []*testcase.Case) {
+	const fewestCases = 20 // so that a very slow server does not only create states
+	var attempts sync.WaitGroup
+	defer attempts.Wait()
+
+	for i, c := range cases {
+		isOld := !a.renewAt.IsZero() && time.Now().After(a.renewAt)
+		if i >= fewestCases && (isOld || a.hasLostIdleConnection()) {
+			return cases[i:]
+		}
+
+		if c.Schedule == testcase.Alone || c.SpoilsOwnReads() {
+			a.run.alone <- struct{}{}
+			a.attemptOnce(ctx, c, record)
+			<-a.run.alone
+			continue
+		}
+
+		// A new case queues behind the requests of the others. So a slow server gets fewer at once, and their instances do not expire.
+		a.run.places <- struct{}{}
+		endTurn := a.run.TakeTurn()
+		endTurn()
+
+		attempts.Go(func() {
+			defer func() { <-a.run.places }()
+			a.attemptUntilDifferent(ctx, c, record)
+		})
+	}
+	return nil
+}
+
+// attemptUntilDifferent is attemptOnce, but gives the repetition of a race several chances to differ again. It records the last attempt.
+func (a *Attempt) attemptUntilDifferent(ctx context.Context, c *testcase.Case, record func(*testcase.Case, *Attempt)) {
+	chances := 1
+	if c.Class == testcase.Racing && a.pace == LongWaits {
+		chances = raceChances
+	}
+
+	for chances > 0 {
+		chances--
+		a.attemptOnce(ctx, c, func(c *testcase.Case, own *Attempt) {
+			if chances == 0 || own.Differs(c) {
+				chances = 0
+				record(c, own)
+			}
+		})
+	}
+}
+
+// attemptOnce makes an attempt at a case, beside the shared state that the receiver has created.
+func (a *Attempt) attemptOnce(ctx context.Context, c *testcase.Case, record func(*testcase.Case, *Attempt)) {
+	own := a.run.NewAttempt(a.pace)
+	defer own.close(ctx)
+
+	own.errorsOf = c
+	own.place = c.ID()
+	own.schedule = c.Schedule
+	own.origin = c.Origin
+	if c.Schedule == testcase.Alone && !c.Sends(showsLate) { // the pauses of cases that run alone would add up
+		own.visibility = atOnce
+	}
+	own.tokens = a.tokens
+	own.Variables["space"] = a.Variables["space"]
+	own.sent = slices.Clone(a.sent)
+
+	switch sent := a.run.Deployment.FormToSend(c); {
+	case a.Observed.Blocked != "":
+		own.Observed = a.Observed
+		own.Whole = a.Whole
+		own.exchanges = a.exchanges
+		own.request = a.request
+		own.Discarded = a.Discarded
+	case c.Form == testcase.Sequence:
+		own.sendSequence(ctx, c)
+	case c.Class == testcase.ByCaller:
+		own.write(ctx, sent)
+	case c.Route.IsWrite():
+		if c.Risk == testcase.SpoilsServer && c.Route.Needs == "" { // a blank name spoils the lists of its namespace
+			own.Variables["space"] = own.Variables["id"]
+		}
+		own.write(ctx, c)
+	case c.State == "":
+		own.Variables["space"] = own.Variables["id"] // a namespace without data
+		own.read(ctx, c)
+	default:
+		own.Variables = maps.Clone(a.Variables)
+		own.read(ctx, c)
+		own.discard(a.whyUnusable(c))
+	}
+
+	if c.Class == testcase.Malformed || c.Class == testcase.ByCaller {
+		own.Observed.Answer.Facts = nil
+	}
+	if ctx.Err() == nil {
+		record(c, own)
+	}
+}
+
+// whyUnusable returns why the shared state of the receiver may have given a read a wrong answer.
+func (a *Attempt) whyUnusable(c *testcase.Case) DiscardReason {
+	switch {
+	case a.Discarded != Usable && a.run.keepsAnswers():
+		return slowSetup
+	case a.mayHaveExpired(c):
+		return expiredInstances
+	case a.hasLostIdleConnection():
+		return lostConnection
+	}
+	return Usable
+}
+
+// mayHaveExpired reports whether a read has come too late for the instances of the shared state. Most reads are of the twins, whose
+// instances ask for long timeouts. Repeating those would keep a server that is slow throughout from finishing.
+func (a *Attempt) mayHaveExpired(c *testcase.Case) bool {
+	isOfTwins := c.State == twinsState && c.ForAllSteps == nil
+	isLate := !a.renewAt.IsZero() && time.Since(a.renewAt) > SlowAnswer
+	return isLate && !(isOfTwins && a.creation > instanceLife/3)
+}
+
+// hasLostIdleConnection reports whether the server has closed a connection of a shared state that has lasted for a while. A busy Nacos
+// does that to idle connections, and then forgets their listeners and instances.
+func (a *Attempt) hasLostIdleConnection() bool {
+	return time.Since(a.began) >= instanceLife && a.hasLostConnection()
+}
+
+// hasLostConnection reports whether a connection has ended, and with it the data that belongs to the connection.
+func (a *Attempt) hasLostConnection() bool {
+	for _, conn := range a.Connections {
+		if IsClosed(conn) {
+			return true
+		}
+	}
+	return false
+}

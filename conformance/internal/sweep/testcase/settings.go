@@ -1,0 +1,175 @@
+package testcase
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+)
+
+// FurtherServer is a server with other settings than the first server of the run.
+type FurtherServer struct {
+	Name     string
+	hasLogin bool
+	// settings has the rows of the table that are for this server and its release.
+	settings []description.Setting
+}
+
+// FurtherServers returns both servers. The ordinary requests meet the other kind of authentication than on the first server.
+func FurtherServers(version string, firstHasLogin bool) []*FurtherServer {
+	servers := []*FurtherServer{{Name: description.FeaturesServer, hasLogin: !firstHasLogin}, {Name: description.LimitsServer, hasLogin: firstHasLogin}}
+	for _, server := range servers {
+		for _, setting := range description.LoadSettings().Settings {
+			if server.gets(setting) && HasSetting(version, setting) {
+				server.settings = append(server.settings, setting)
+			}
+		}
+	}
+	return servers
+}
+
+// HasSetting reports whether a release has a setting.
+func HasSetting(version string, setting description.Setting) bool {
+	tested, _ := release.Find(version)
+	return setting.Releases == "" || release.MustRange(setting.Releases).Contains(tested)
+}
+
+func (f *FurtherServer) gets(setting description.Setting) bool {
+	return f.SendsCasesOf(setting) || setting.Server == description.BothServers
+}
+
+// SendsCasesOf is true for exactly one of the two servers.
+func (f *FurtherServer) SendsCasesOf(setting description.Setting) bool {
+	switch setting.Server {
+	case description.WithLogin, description.BothServers:
+		return f.hasLogin
+	case description.WithoutLogin:
+		return !f.hasLogin
+	}
+	return setting.Server == f.Name
+}
+
+// ScenarioID returns the id of the scenario that runs on the server.
+func (f *FurtherServer) ScenarioID() string { return Area + ".other-" + f.Name }
+
+// String is a part of the ids of cases. So no case is compared with a baseline whose server had other authentication.
+func (f *FurtherServer) String() string {
+	if f.hasLogin {
+		return "with other " + f.Name + " and a login"
+	}
+	return "with other " + f.Name + " and no login"
+}
+
+// Spec returns the server for the scheduler.
+func (f *FurtherServer) Spec() *engine.Server {
+	spec := &engine.Server{
+		Name: f.Name, Files: map[string]string{},
+		Properties: map[string]string{fixtures.AuthenticationProperty: strconv.FormatBool(f.hasLogin)},
+	}
+	for _, setting := range f.settings {
+		maps.Copy(spec.Properties, setting.Properties)
+		maps.Copy(spec.Files, setting.Files)
+	}
+	return spec
+}
+
+// SettingCheck returns the id of a check on a further server.
+func SettingCheck(name string) string { return "ops." + Area + ".settings." + name }
+
+// RoutesCheck returns the id of the check for the ordinary requests of an area on a further server.
+func RoutesCheck(a *description.Area) string { return SettingCheck("routes-of-" + a.Name) }
+
+// CasesOn returns the cases of a further server, apart from the whole lists. casesOf gives the cases of the first server.
+func (l *Line) CasesOn(server *FurtherServer, casesOf func(check string) []*Case) (all []*Case) {
+	if server.Name == description.FeaturesServer {
+		all = ordinaryCasesOn(server, casesOf)
+	}
+
+	for _, setting := range server.settings {
+		if server.SendsCasesOf(setting) {
+			all = slices.Concat(all, l.effectCases(server, setting), l.olderRouteCases(server, setting))
+		}
+	}
+	return all
+}
+
+// ordinaryCasesOn returns the ordinary request of each route, unless the catalogue forbids to send it.
+func ordinaryCasesOn(server *FurtherServer, casesOf func(check string) []*Case) (all []*Case) {
+	for _, r := range description.Load().Routes {
+		for _, c := range casesOf(ExamplesOf(r)[0].Check()) {
+			if c.Name == Ordinary {
+				all = append(all, c.copyFor(server, RoutesCheck(r.Area)))
+			}
+		}
+	}
+	return all
+}
+
+func (c *Case) copyFor(server *FurtherServer, check string) *Case {
+	copied := *c
+	copied.Name = server.String()
+	copied.OwnCheck = check
+	return &copied
+}
+
+// olderRouteCases returns the ordinary requests of the routes that a setting brings back.
+func (l *Line) olderRouteCases(server *FurtherServer, setting description.Setting) (all []*Case) {
+	if setting.RoutesOf == "" {
+		return nil
+	}
+
+	older := NewLine(setting.RoutesOf)
+	for _, r := range description.Load().Routes {
+		hasMoved := strings.Contains(r.String(), "/console/") // to the port of the console
+		if older.Serves(r) && !l.Serves(r) && !hasMoved {
+			all = append(all, l.Cases(r)[0].copyFor(server, SettingCheck(setting.Name)))
+		}
+	}
+	return all
+}
+
+func (l *Line) effectCases(server *FurtherServer, setting description.Setting) (all []*Case) {
+	for _, name := range slices.Sorted(maps.Keys(setting.Cases)) {
+		title := fmt.Sprintf("(%s: %s) %s", setting.Name, name, server)
+		all = append(all, l.sequences(title, SettingCheck(setting.Name), setting.Cases[name])...)
+	}
+
+	for _, c := range all {
+		if server.Name == description.LimitsServer && c.OpensConnection() { // that server counts connections
+			c.Schedule = Alone
+		}
+	}
+	return all
+}
+
+// OpensConnection reports whether the case uses gRPC.
+func (c *Case) OpensConnection() bool {
+	return c.Sends(func(r *description.Route) bool { return r.API == description.GRPC })
+}
+
+// sequences returns a case for each route over which the line can send a request.
+func (l *Line) sequences(name, check string, e description.Effect) (all []*Case) {
+	operation, with, _ := strings.Cut(e.Send, " ")
+	routes := slices.DeleteFunc(description.Find(operation), func(r *description.Route) bool { return !l.Serves(r) })
+
+	for _, r := range slices.Concat(routes, description.LoadSettings().Routes[operation]) {
+		all = append(all, &Case{
+			Route: r, Name: name, OwnCheck: check, Form: Sequence,
+			Given: l.Parse(e.Given), ForRequestAndReads: ParseVariables(with), Reads: l.Parse(e.Then),
+		})
+	}
+	return all
+}
+
+// ServerCases has the cases of a further server, in their order.
+type ServerCases struct {
+	// These cases read whole lists, before and after the first writes.
+	OnNewServer, WithData []*Case
+	Others                []*Case
+}

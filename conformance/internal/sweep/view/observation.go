@@ -1,0 +1,19 @@
+package view
+
+import "slices"
+
+// Observation is what a server has done in one attempt at a case.
+type Observation struct {
+	// Blocked is the route of a step that has failed to create the state. Answer is then the view of that step.
+	Blocked string   `json:"blocked,omitempty"`
+	Answer  Answer   `json:"answer"`
+	Wording Wording  `json:"wording,omitzero"`
+	Reads   []Answer `json:"reads,omitempty"`
+	// Before has what the reads show without the write. Recordings lack it.
+	Before []Answer `json:"before,omitempty"`
+}
+
+// IsUnchanged reports whether the reads show the same as without the write.
+func (o Observation) IsUnchanged() bool {
+	return len(o.Before) > 0 && slices.EqualFunc(o.Before, o.Reads, Answer.ShowsSameData)
+}
