@@ -4,6 +4,7 @@ package main
 
 import (
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -43,7 +44,15 @@ func TestARestoreThatLosesAFieldFails(t *testing.T) {
 	restore := []string{"snapshot", "restore", writeFile(t, "configs: [{dataId: a, content: x, tags: [t]}]"), "--target", server, "--apply"}
 
 	expectOutput(t, run(t, restore...), reports.ExitFailed, "lost configuration a: the server has it without its tags")
-	run(t, append(restore, "--update")...).check(t, reports.ExitExpected)
+	updated := run(t, append(restore, "--update")...)
+	updated.check(t, reports.ExitExpected)
+
+	_, undo, _ := strings.Cut(updated.stdout, "To put them back:\n  nacos-tck ")
+	undo, _, _ = strings.Cut(undo, "\n")
+	expectOutput(t, run(t, strings.Fields(undo)...), reports.ExitExpected, "configuration a: replace tags", "Put back, and read again: 1.")
+
+	run(t, append(restore, "--healthy-instances", "keep")...).check(t, reports.ExitUsage, "expected --catch-up too")
+	run(t, append(restore, "--catch-up", "--healthy-instances", "yes")...).check(t, reports.ExitUsage, "expected keep or delete")
 }
 
 func TestAMissingSnapshotIsNamed(t *testing.T) {

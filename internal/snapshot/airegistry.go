@@ -33,7 +33,7 @@ func isAIConfig(c seed.Config) bool {
 // WithoutAIRegistry leaves out the items of the AI registry, and counts them. It keeps those that are among the known items of a
 // user: before Nacos 3, these groups were ordinary ones.
 func (s Snapshot) WithoutAIRegistry(known Items) Snapshot {
-	if release.Compare(s.Version(), "3.0.0") < 0 {
+	if release.Compare(s.Version(), "3.0.0") < 0 || s.IsBackup() {
 		return s
 	}
 	isKnown := func(key Key) bool { return known[key].Count > 0 }

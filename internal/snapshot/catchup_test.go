@@ -8,6 +8,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
@@ -15,16 +16,17 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// catchUp restores a snapshot as the command does with --same-source, with the records in a directory.
+// catchUp restores a snapshot as the command does with both confirmations, with the records in a directory.
 func catchUp(t *testing.T, dir string, s snapshot.Snapshot, nodes []*fixtures.Target) *restore.Plan {
 	t.Helper()
 	g := NewWithT(t)
 	copied, err := restore.FindCopy(dir, s, []string{nodes[0].HTTP})
 	g.Expect(err).To(Succeed())
 
-	plan := planOf(t, s, nodes, restore.Options{CatchUp: copied, IsSameSource: true, IsSimulated: true})
+	plan := planOf(t, s, nodes, restore.Options{CatchUp: copied, IsSameSource: true, HealthyInstances: restore.Delete, IsSimulated: true})
 	g.Expect(plan.Apply(t.Context())).To(Succeed(), plan.Text())
 	g.Expect(copied.Record(plan)).To(Succeed())
 
@@ -165,5 +167,46 @@ func TestEachNodeOf1xGetsTheMetadataOfACluster(t *testing.T) {
 				NewWithT(t).Expect(valuesOf(t, snapshot.Cluster, shown)).To(Equal(valuesOf(t, snapshot.Cluster, wanted)), "node %d", i)
 			}
 		}
+	})
+}
+
+func TestABackupUndoesAnUpdateOfEphemeralSettings(t *testing.T) {
+	for _, line := range []behaviour.Line{"1.4", "2.5", "3.2"} {
+		synctest.Test(t, func(t *testing.T) {
+			g := NewWithT(t)
+			nodes := start(t, line, withoutItem(t, snapshot.EphemeralSettings))
+			before := stateOf(t, nodes)
+
+			var backup snapshot.Snapshot
+			options := updating
+			options.SaveBackup = func(s snapshot.Snapshot) error {
+				backup = throughFile(t, s)
+				return nil
+			}
+			g.Expect(planOf(t, withValue(t, snapshot.EphemeralSettings, "2"), nodes, options).Apply(t.Context())).To(Succeed())
+			g.Expect(stateOf(t, nodes)).NotTo(Equal(before))
+
+			g.Expect(planOf(t, backup, nodes, restore.Options{}).Apply(t.Context())).To(Succeed())
+			g.Expect(stateOf(t, nodes)).To(Equal(before))
+		})
+	}
+}
+
+func TestACatchUpSparesAnInstanceThatHasBecomeHealthySinceItsPlan(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		down := parse(t, `services: [{name: db, instances: [{ip: 127.0.0.9, port: 8, healthy: false}, {ip: 127.0.0.9, port: 9, healthy: false}]}]`)
+		nodes := startWith(t, "2.5", down.Seed).nodes
+		options := restore.Options{CatchUp: restore.NewCopy()}
+		g.Expect(options.CatchUp.Record(planOf(t, down, nodes, options))).To(Succeed())
+		plan := planOf(t, snapshot.Snapshot{}, nodes, options)
+		g.Expect(plan.Writes()).To(Equal(2))
+
+		provider := api.Instance{Service: api.Service{Name: "db"}, IP: "127.0.0.9", Port: 9}.With("ephemeral", "false")
+		members.Ask(t.Context(), nodes[0].HTTPOptions(), api.V1.Register(provider))
+		settle()
+
+		g.Expect(plan.Apply(t.Context())).To(Succeed())
+		g.Expect(take(t, nodes, capture.Options{}).Services[0].Instances).To(ConsistOf(HaveField("Port", 9)))
 	})
 }

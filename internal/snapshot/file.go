@@ -26,7 +26,9 @@ func Read(file string) (Snapshot, error) {
 // Save writes a file that only its owner can read.
 func (s Snapshot) Save(file string) error {
 	head := "# State of a Nacos server, for nacos-tck snapshot diff, snapshot restore and serve --seed.\n"
-	if statement := s.CountingSQL(); statement != "" {
+	if s.IsBackup() {
+		head = "# Only the items that a restore has overwritten or deleted. nacos-tck snapshot restore puts them back.\n"
+	} else if statement := s.CountingSQL(); statement != "" {
 		head += "# No API lists the following data, so this file lacks it. To count it in the database of the server:\n# " + statement + "\n"
 	}
 

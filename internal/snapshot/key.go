@@ -129,6 +129,11 @@ func ServiceKey(kind Kind, s seed.Service, member string) Key {
 // InstanceKey returns the key of a persistent instance.
 func InstanceKey(s seed.Service, i seed.Instance) Key { return ServiceKey(Instance, s, memberOf(i)) }
 
+// ClusterKey returns the key of the settings of the cluster that an instance is in.
+func ClusterKey(s seed.Service, i seed.Instance) Key {
+	return ServiceKey(Cluster, s, cmp.Or(i.Cluster, api.DefaultCluster))
+}
+
 // AddressOf returns the host and port of an instance.
 func AddressOf(i seed.Instance) string { return net.JoinHostPort(i.IP, strconv.Itoa(i.Port)) }
 

@@ -34,6 +34,9 @@ type Snapshot struct {
 // About returns the description of the snapshot, which is empty for a seed that someone wrote.
 func (s Snapshot) About() seed.Snapshot { return *cmp.Or(s.Seed.Snapshot, &seed.Snapshot{}) }
 
+// IsBackup reports whether the snapshot has only the items that a restore has overwritten or deleted.
+func (s Snapshot) IsBackup() bool { return len(s.About().Replaced) > 0 }
+
 // Version returns the version of the server whose items the snapshot has, "" if it is not known.
 func (s Snapshot) Version() string {
 	if nodes := s.About().Nodes; len(nodes) > 0 {

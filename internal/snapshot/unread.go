@@ -74,6 +74,8 @@ const (
 	Forbidden   = "forbidden"
 	Unsupported = "unsupported"
 	Failed      = "failed"
+	// Hidden is for an API that seems to be missing, although the release of the server has it.
+	Hidden = "hidden"
 	// Unexplained is only in comparisons: an item differs, and its history is not known.
 	Unexplained = "unexplained"
 	// Unsaved is only in comparisons: the file has a format without this part.

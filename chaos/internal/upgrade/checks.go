@@ -287,7 +287,7 @@ func keeps(chosen func(snapshot.Kind) bool) func(*Record, Stop) invariant.Result
 		code, lines := describeLosses(d)
 		for _, u := range d.NewlyUnread() {
 			// An account that may list an item, and could read it before, does not lack a permission.
-			isBlocked := u.Name != "" && (u.Cause == snapshot.Forbidden || u.Cause == snapshot.Unsupported)
+			isBlocked := u.Name != "" && (u.Cause == snapshot.Forbidden || u.Cause == snapshot.Unsupported || u.Cause == snapshot.Hidden)
 			if isBlocked {
 				u.Cause = snapshot.Failed
 			}

@@ -78,7 +78,7 @@ func (o *operator) state(isUpdated bool) (s snapshot.Snapshot) {
 func (o *operator) takeRound(ctx context.Context, nodes []*fixtures.Target) error {
 	// The updates follow even after a conflict, because they show the most common damage.
 	o.round++
-	notCreated := o.write(ctx, nodes, o.state(false), restore.Options{CatchUp: o.copied})
+	notCreated := o.write(ctx, nodes, o.state(false), restore.Options{CatchUp: o.copied, HealthyInstances: restore.Delete})
 	notUpdated := o.write(ctx, nodes, o.state(true), restore.Options{Update: true})
 	o.written = o.read(ctx, nodes)
 

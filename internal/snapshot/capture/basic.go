@@ -24,7 +24,9 @@ import (
 
 // lacks records that the server has no API for a part.
 func (r *reader) lacks(u seed.Unread) {
-	r.unread(u, client.AnswerError{Answer: api.Answer{Status: http.StatusNotImplemented}})
+	u.Cause = snapshot.Unsupported
+	u.Answer = client.AnswerError{Answer: api.Answer{Status: http.StatusNotImplemented}}.Error()
+	r.addUnread(u)
 }
 
 // completeBasicConfig names what a bare content lacks, and returns the type. shown is the type in the header of the answer, or empty.

@@ -30,13 +30,13 @@ func AddInventory(ctx context.Context, s snapshot.Snapshot, nodes []*fixtures.Ta
 	readers := make([]*clientReader, len(nodes))
 	var reading sync.WaitGroup
 	for i, node := range nodes {
-		r := &clientReader{client: client.New(node, o.Rate), node: node, asksOthers: len(nodes) == 1}
+		r := &clientReader{client: client.New(node, o.Rate), node: node, version: s.Version(), asksOthers: len(nodes) == 1}
 		r.asksAllServices = ofServices.Read == ofServices.Of && s.About().OnlyNamespaces == nil
 		readers[i] = r
 		reading.Go(func() {
 			defer r.client.Close()
 
-			r.readNode(ctx, s.Version(), services)
+			r.readNode(ctx, services)
 			if i == 0 { // that node collects the listeners of the others
 				r.readListeners(ctx, configs, o.Progress)
 			}
@@ -87,8 +87,9 @@ func sample[T any](all []T, wantsAll bool) (chosen []T, size seed.Sample) {
 
 // clientReader reads the clients of one node.
 type clientReader struct {
-	client *client.Client
-	node   *fixtures.Target
+	client  *client.Client
+	node    *fixtures.Target
+	version string
 	// asksOthers lets the node collect the subscribers of the other members. It then gets at most 1,000 of each member.
 	asksOthers bool
 	// asksAllServices is false if the node may count subscribers of services that are not read.
@@ -102,12 +103,11 @@ type clientReader struct {
 
 func (r *clientReader) note(what string, err error) {
 	if err != nil {
-		cause := client.AnswerIn(err).Cause()
-		r.unread = append(r.unread, seed.Unread{Part: snapshot.PartClients, Name: what, Node: r.node.HTTP, Cause: cause, Answer: err.Error()})
+		r.unread = append(r.unread, withCause(seed.Unread{Part: snapshot.PartClients, Name: what, Node: r.node.HTTP}, r.version, err))
 	}
 }
 
-func (r *clientReader) readNode(ctx context.Context, version string, services []api.Service) {
+func (r *clientReader) readNode(ctx context.Context, services []api.Service) {
 	if err := r.client.ChooseVersion(ctx); err != nil {
 		r.note("", err)
 		return
@@ -115,7 +115,7 @@ func (r *clientReader) readNode(ctx context.Context, version string, services []
 
 	rows, err := r.readSubscribers(ctx, services)
 	r.note(thatSubscribe, err)
-	if release.Is1x(version) { // it has no connections, and counts no subscribers
+	if release.Is1x(r.version) { // it has no connections, and counts no subscribers
 		return
 	}
 
@@ -137,7 +137,7 @@ func (r *clientReader) readCounters(ctx context.Context, listsNoSubscriber bool)
 	var metrics metricsJSON
 	var err error
 	poll.Until(ctx, client.RetryTime, client.RetryPause, func() bool {
-		metrics, _ = readMetrics(ctx, r.client).Get(client.Into(&err))
+		metrics, _ = readMetrics(ctx, r.client, r.version).Get(client.Into(&err))
 		return !listsNoSubscriber || metrics.SubscribeCount <= 0
 	})
 	if listsNoSubscriber {

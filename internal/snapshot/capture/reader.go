@@ -139,11 +139,12 @@ func (r *reader) record(u seed.Unread) func(error) { return func(cause error) { 
 
 // unread records that a part could not be read, unless err is nil.
 func (r *reader) unread(u seed.Unread, err error) {
-	if err == nil {
-		return
+	if err != nil {
+		r.addUnread(withCause(u, r.state.Version(), err))
 	}
-	u.Cause = client.AnswerIn(err).Cause()
-	u.Answer = err.Error()
+}
+
+func (r *reader) addUnread(u seed.Unread) {
 	r.shared.Lock()
 	defer r.shared.Unlock()
 	if !isRecorded(r.about.Unread, u) {

@@ -192,7 +192,7 @@ func (r *reader) clientsToAsk(ctx context.Context, onUnknown func(error)) []stri
 	var metrics metricsJSON
 	clients, _ := client.Read(ctx, r.Client, api.V3.InspectClients("/list"), func(ids []string) error {
 		var err error
-		metrics, _ = readMetrics(ctx, r.Client).Get(client.Into(&err))
+		metrics, _ = readMetrics(ctx, r.Client, r.state.Version()).Get(client.Into(&err))
 		if len(ids) > 0 { // without the metrics, all of these clients are asked
 			return nil
 		}
@@ -231,8 +231,9 @@ type metricsJSON struct {
 	EphemeralIPPortClientCount                *int
 }
 
-func readMetrics(ctx context.Context, c *client.Client) client.Result[metricsJSON] {
+func readMetrics(ctx context.Context, c *client.Client, version string) client.Result[metricsJSON] {
 	check := func(m metricsJSON) error { return client.Require(m.Status != "", "metrics") }
+	hasNone := func(a api.Answer) bool { return a.LacksRoute() && !snapshot.IsNacos(version) }
 
-	return client.Read(ctx, c, c.API.GetMetrics().With("onlyStatus", "false"), check).AbsentIf(api.Answer.LacksRoute)
+	return client.Read(ctx, c, c.API.GetMetrics().With("onlyStatus", "false"), check).AbsentIf(hasNone)
 }

@@ -71,6 +71,12 @@ func (r *Plan) Apply(ctx context.Context) error {
 	if risk := r.riskOf(ctx, harm.PersistentNaming); risk != nil {
 		return risk
 	}
+	if len(r.replaced) > 0 {
+		if err := r.options.SaveBackup(r.backup); err != nil {
+			return fmt.Errorf("%w: %w: make room for it, or make that directory writable", ErrNoBackup, err)
+		}
+	}
+
 	w := writer{
 		written: map[snapshot.Key]bool{}, failed: map[snapshot.Key]error{}, kept: map[snapshot.Key]bool{},
 		troubled: map[snapshot.Key]bool{}, rolesChanged: time.Now(),
@@ -119,7 +125,8 @@ func (w *writer) writeInRounds(ctx context.Context, r *Plan) (left *Plan, err er
 	return left, nil
 }
 
-// keepUnplanned keeps a later round from undoing a deletion or a change of an item for which the first plan had no step.
+// keepUnplanned keeps a later round from undoing a deletion or a change of an item for which the first plan had no step, and from
+// overwriting an item that the backup lacks.
 func (w *writer) keepUnplanned(first, later *Plan) {
 	isPlanned := map[snapshot.Key]bool{}
 	for _, s := range first.Steps {
@@ -129,7 +136,9 @@ func (w *writer) keepUnplanned(first, later *Plan) {
 	for _, s := range later.Steps {
 		// The health of an instance counts only once the restore has turned off the check of its cluster.
 		isOfHealth := slices.Equal(s.Fields, []string{snapshot.HealthyAttribute})
-		if !isPlanned[s.Key] && first.present[s.Key].Count > 0 && !isOfHealth {
+		isUnplanned := !isPlanned[s.Key] && first.present[s.Key].Count > 0
+		isUnsaved := first.options.SaveBackup != nil && s.overwrites() && !first.replaced.has(s.Key) && !w.written[s.Key]
+		if (isUnplanned || isUnsaved) && !isOfHealth && w.failed[s.Key] == nil {
 			w.kept[s.Key] = true
 		}
 	}

@@ -36,8 +36,7 @@ func (p *planner) keepDeletions() {
 		// Servers remove an empty service by themselves, with its settings.
 		hasExpired := (key.Kind == snapshot.Settings || key.Kind == snapshot.Cluster) && p.present[key.Owner()].Count == 0
 		if p.missing[key] && !hasExpired {
-			delete(p.missing, key)
-			p.conflicts[key] = deletedOnServer
+			p.leaveAlone(key, deletedOnServer)
 		}
 	}
 }
@@ -60,9 +59,14 @@ func (p *planner) catchUp(key snapshot.Key, write api.Request) *Step {
 		return nil
 	}
 
-	names := generic.SortedSet(slices.AppendSeq(slices.Collect(maps.Keys(was.Attributes)), maps.Keys(is.Attributes)))
-	names = slices.DeleteFunc(names, func(name string) bool { return was.Attributes[name] == is.Attributes[name] })
-	step := p.change(key, names, is.Attributes, write)
+	return p.replace(key, was.Attributes, is.Attributes, write)
+}
+
+// replace plans a write that gives an item with the attributes is the attributes was.
+func (p *planner) replace(key snapshot.Key, was, is snapshot.Attributes, write api.Request) *Step {
+	names := generic.SortedSet(slices.AppendSeq(slices.Collect(maps.Keys(was)), maps.Keys(is)))
+	names = slices.DeleteFunc(names, func(name string) bool { return was[name] == is[name] })
+	step := p.change(key, names, is, write)
 	step.replaces = true
 
 	return step

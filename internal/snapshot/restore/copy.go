@@ -26,6 +26,8 @@ type Copy struct {
 	file  string
 	head  copyHead
 	items map[snapshot.Key]copiedItem
+	// moved has the persistent instances that only the target has, and that the user has kept.
+	moved map[snapshot.Key]bool
 }
 
 // copyHead is all of a Copy but its items.
@@ -48,14 +50,15 @@ type copiedItem struct {
 
 type copyFile struct {
 	copyHead
-	Items []copiedItem `json:"items"`
+	Items []copiedItem   `json:"items"`
+	Moved []snapshot.Key `json:"moved,omitempty"`
 }
 
 func fingerprint(it snapshot.Item) string { return snapshot.Hash(client.ToJSON(it.Attributes)) }
 
 // NewCopy returns an empty record that stays in memory.
 func NewCopy() *Copy {
-	return &Copy{head: copyHead{RandomPasswords: map[string]string{}}, items: map[snapshot.Key]copiedItem{}}
+	return &Copy{head: copyHead{RandomPasswords: map[string]string{}}, items: map[snapshot.Key]copiedItem{}, moved: map[snapshot.Key]bool{}}
 }
 
 // CopiesDir returns the directory of the records, in the cache of the user.
@@ -118,6 +121,9 @@ func (c *Copy) adopt(file string, stored copyFile) {
 	for _, each := range stored.Items {
 		c.items[each.Key] = each
 	}
+	for _, key := range stored.Moved {
+		c.moved[key] = true
+	}
 }
 
 // CheckOrder refuses a snapshot with which a catch-up would undo the changes that an earlier restore has brought.
@@ -143,8 +149,9 @@ func (c *Copy) Record(r *Plan) error {
 	switch err := c.checkSource(r); {
 	case err == nil:
 		c.recordItems(r, latest)
+		c.recordMoved(r)
 	case errors.Is(err, ErrOtherSource) && len(r.written) > 0:
-		clear(c.items)
+		c.forgetOtherSource(r)
 		c.recordItems(r, latest)
 	}
 
@@ -195,7 +202,7 @@ func (c *Copy) save() error {
 		return nil
 	}
 
-	text, err := json.Marshal(copyFile{copyHead: c.head, Items: slices.Collect(maps.Values(c.items))})
+	text, err := json.Marshal(copyFile{copyHead: c.head, Items: slices.Collect(maps.Values(c.items)), Moved: slices.Collect(maps.Keys(c.moved))})
 	if err != nil {
 		return err
 	}

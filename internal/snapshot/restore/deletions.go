@@ -12,8 +12,8 @@ import (
 )
 
 // deletions plans a step for each copied item that the cluster of the snapshot has deleted since, unless an item that stays needs it.
-// only is as in Options.
-func (p *planner) deletions(s snapshot.Snapshot, only []string) {
+// only is as in Options, and moved as in Plan.
+func (p *planner) deletions(s snapshot.Snapshot, only []string, moved map[snapshot.Key]bool) {
 	gone := p.goneItems(s, only)
 	if len(gone) == 0 {
 		return
@@ -26,7 +26,9 @@ func (p *planner) deletions(s snapshot.Snapshot, only []string) {
 		step, isRemovable := removals[key]
 		staying := slices.DeleteFunc(slices.Clone(dependents[key]), func(other snapshot.Key) bool { return isDeleted[other] })
 		switch {
-		case !isRemovable || p.mayHideDependents(key):
+		case !isRemovable || p.mayHideDependents(key) || moved[key]:
+		case p.healthy != Delete && isHealthyInstance(key, p.present[key]):
+			p.conflicts[key] = stillHealthy
 		case !p.isAsCopied(key):
 			p.conflicts[key] = deletedAndChanged
 		case len(staying) > 0 && step.Obstacle == "":
@@ -35,7 +37,7 @@ func (p *planner) deletions(s snapshot.Snapshot, only []string) {
 			step.Key = key
 			step.deletes = true
 			step.dependents = dependents[key]
-			step.guard = guard{key: cmp.Or(step.guard.key, key), seen: p.present[key]}
+			step.guard = guard{key: cmp.Or(step.guard.key, key), seen: p.present[key], sparesHealthy: p.healthy != Delete}
 			p.steps = append(p.steps, step)
 			isDeleted[key] = step.Obstacle == ""
 		}
@@ -49,11 +51,7 @@ func (p *planner) isAsCopied(key snapshot.Key) bool {
 // goneItems returns the copied items that all nodes of the server have, and that all nodes of the snapshot definitely lack. An item
 // comes before the items that it needs.
 func (p *planner) goneItems(s snapshot.Snapshot, only []string) (gone []snapshot.Key) {
-	disputed := map[snapshot.Key]bool{}
-	for _, d := range slices.Concat(s.About().Disagreements, p.found.About().Disagreements) {
-		disputed[snapshot.KeyOfDisagreement(d)] = true
-	}
-
+	disputed := disputedIn(s, p.found)
 	visited := append(s.NamespaceIDs(), api.DefaultNamespace)
 	for key := range p.copied {
 		if p.wanted[key].Count > 0 || p.present[key].Count == 0 || disputed[key] {
@@ -75,6 +73,18 @@ func (p *planner) goneItems(s snapshot.Snapshot, only []string) (gone []snapshot
 	})
 
 	return gone
+}
+
+// disputedIn returns the items on which the nodes of any of some snapshots disagree.
+func disputedIn(snapshots ...snapshot.Snapshot) map[snapshot.Key]bool {
+	disputed := map[snapshot.Key]bool{}
+	for _, s := range snapshots {
+		for _, d := range s.About().Disagreements {
+			disputed[snapshot.KeyOfDisagreement(d)] = true
+		}
+	}
+
+	return disputed
 }
 
 // isInDoubt reports whether a read of an item has failed on either side.

@@ -30,6 +30,8 @@ type guard struct {
 	seen snapshot.Item
 	// probe, if it has a path, is a cheap request whose answer "not found" shows that the item is absent.
 	probe api.Request
+	// sparesHealthy keeps an instance that has become healthy since the plan.
+	sparesHealthy bool
 }
 
 // noChecksum is the checksum of no content. A compare-and-set with it creates a configuration, and replaces none.
@@ -55,7 +57,10 @@ func (c connection) close() {
 
 // take makes the writes of a step. wanted is its item in the snapshot.
 func (c connection) take(ctx context.Context, s Step, wanted snapshot.Item, patience time.Duration) error {
-	isAsSeen := func(now snapshot.Item) bool { return isSame(now, s.guard.seen) }
+	isAsSeen := func(now snapshot.Item) bool {
+		isSpared := s.guard.sparesHealthy && isHealthyInstance(s.Key, now)
+		return isSame(now, s.guard.seen) && !isSpared
+	}
 	if err := c.write(ctx, s.write, s.guard, isAsSeen, patience); err != nil || s.then.Path == "" {
 		return err
 	}
@@ -121,11 +126,11 @@ func isBetween(now, a, b snapshot.Item) bool {
 	return now.Count > 0
 }
 
-func isSameButForHealth(a, b snapshot.Item) bool {
-	a.Attributes = maps.Clone(a.Attributes)
-	b.Attributes = maps.Clone(b.Attributes)
-	delete(a.Attributes, snapshot.HealthyAttribute)
-	delete(b.Attributes, snapshot.HealthyAttribute)
+func isSameButForHealth(a, b snapshot.Item) bool { return isSame(withoutHealth(a), withoutHealth(b)) }
 
-	return isSame(a, b)
+func withoutHealth(it snapshot.Item) snapshot.Item {
+	it.Attributes = maps.Clone(it.Attributes)
+	delete(it.Attributes, snapshot.HealthyAttribute)
+
+	return it
 }

@@ -22,10 +22,7 @@ func (p *planner) permissions(wanted snapshot.Snapshot) {
 	for _, each := range p.found.Permissions {
 		present[stored(each)] = true
 	}
-	disputed := map[snapshot.Key]bool{}
-	for _, d := range p.found.About().Disagreements {
-		disputed[snapshot.KeyOfDisagreement(d)] = true
-	}
+	disputed := disputedIn(p.found)
 	for _, each := range wanted.Permissions {
 		key := snapshot.PermissionKey(each)
 		if !snapshot.WasRead(p.found.About(), key) || disputed[key] || p.conflicts[key] != "" {

@@ -27,7 +27,7 @@ type Step struct {
 	// then, if it has a path, follows the write.
 	write, then api.Request
 	guard       guard
-	// Only a catch-up has steps that replace values, or that delete their item.
+	// A step that replaces values is of a catch-up or of a backup. Only a catch-up deletes items.
 	replaces, deletes bool
 	// dependents are the items that must be deleted before this item.
 	dependents []snapshot.Key
@@ -69,6 +69,9 @@ type planner struct {
 	// copied is nil unless the restore catches up. conflicts says why it leaves some items alone.
 	copied    map[snapshot.Key]copiedItem
 	conflicts map[snapshot.Key]string
+	healthy   Choice
+	// undone is nil unless the snapshot is a backup.
+	undone replacements
 
 	steps []Step
 	// updatable has the items for which there would be a step with mayUpdate.
@@ -106,6 +109,9 @@ func (p *planner) plan(s snapshot.Snapshot) {
 	p.updatable = map[snapshot.Key]bool{}
 	p.conflicts = map[snapshot.Key]string{}
 	p.keepDeletions()
+	if p.undone != nil {
+		p.chooseSaved(s)
+	}
 
 	for _, n := range s.Namespaces {
 		key := snapshot.Key{Kind: snapshot.Namespace, Name: n.ID}

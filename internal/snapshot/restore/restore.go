@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -32,13 +33,18 @@ type Options struct {
 	CatchUp *Copy
 	// IsSameSource confirms that the snapshot is of the cluster of that copy, even if it lacks most of the copied items.
 	IsSameSource bool
+	// HealthyInstances is only for a catch-up.
+	HealthyInstances Choice
+	// SaveBackup gets the items that Apply overwrites or deletes, if there are any, before the first write. After an error, nothing is written.
+	SaveBackup func(snapshot.Snapshot) error
 	// IsSimulated says that the nodes are reference servers. They report the releases of Nacos, but a restored beta does not harm them.
 	IsSimulated bool
 	// Progress gets a line every few seconds.
 	Progress func(string)
 }
 
-// Plan creates the durable items of a snapshot which a server lacks. Unless it catches up, it deletes nothing and replaces no value.
+// Plan creates the durable items of a snapshot which a server lacks. Only a catch-up deletes items. Only a catch-up and the restore of
+// a backup replace values.
 type Plan struct {
 	Steps []Step
 	// Diff goes from the snapshot to the server.
@@ -49,6 +55,12 @@ type Plan struct {
 	omitted   []string
 	updatable map[snapshot.Key]bool
 	conflicts map[snapshot.Key]string
+	// moved has the instances that stay because of Keep.
+	moved map[snapshot.Key]bool
+	// backup has the items of replaced. irreversible says why some of them cannot be put back whole.
+	backup       snapshot.Snapshot
+	replaced     replacements
+	irreversible map[snapshot.Key]string
 	// droppedFields has the attributes that the items on the server have lost.
 	droppedFields map[snapshot.Key][]string
 	// left is the plan for what Apply has not achieved. attempted has the items for which it sent a write, and written the items whose
@@ -71,13 +83,23 @@ type Plan struct {
 
 // NewPlan only reads. An item counts as missing if no node has it.
 func NewPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Target, o Options) (*Plan, error) {
+	if wanted.IsBackup() && o.CatchUp != nil {
+		return nil, ErrPartialSource
+	}
+
 	return newPlan(ctx, wanted, nodes, o, nil)
 }
 
+// mayOverwrite reports whether a restore can do more than create items.
+func (o Options) mayOverwrite(source snapshot.Snapshot) bool {
+	return o.Update || o.CatchUp != nil || source.IsBackup()
+}
+
+// newPlan gets a nil map for the first round.
 func newPlan(ctx context.Context, source snapshot.Snapshot, nodes []*fixtures.Target, o Options, created map[snapshot.Key]bool) (*Plan, error) {
 	wanted := source.Within(o.Only)
 	reading := capture.Options{
-		Rate: o.Rate, Contents: o.Update || o.CatchUp != nil, Only: o.namespacesToRead(wanted), Also: wanted.NamespaceIDs(),
+		Rate: o.Rate, Contents: o.mayOverwrite(source), Only: o.namespacesToRead(wanted), Also: wanted.NamespaceIDs(),
 		Expected: wanted.Services, Progress: o.Progress,
 	}
 	found, err := capture.Take(ctx, nodes, reading)
@@ -86,7 +108,7 @@ func newPlan(ctx context.Context, source snapshot.Snapshot, nodes []*fixtures.Ta
 	}
 	r := &Plan{Diff: compare.Snapshots(wanted, found), source: source, wanted: wanted, nodes: nodes, options: o}
 	p := planner{
-		Client: client.New(nodes[0], o.Rate), found: found, mayUpdate: o.Update,
+		Client: client.New(nodes[0], o.Rate), found: found, mayUpdate: o.Update, healthy: o.HealthyInstances, undone: replacementsIn(source),
 		missing: map[snapshot.Key]bool{}, changed: map[snapshot.Key]bool{}, created: created,
 	}
 	defer p.Close()
@@ -113,7 +135,11 @@ func newPlan(ctx context.Context, source snapshot.Snapshot, nodes []*fixtures.Ta
 	}
 	p.plan(wanted)
 	p.dropDoubtfulSteps(wanted)
-	p.deletions(wanted, o.Only)
+	r.moved = p.movedInstances(source)
+	p.deletions(wanted, o.Only, r.moved)
+	if source.IsBackup() {
+		r.Diff = p.savedPartOf(r.Diff)
+	}
 	p.blockNotShown(r.Diff.NotShown)
 	r.present = p.present
 	r.found = found
@@ -124,7 +150,11 @@ func newPlan(ctx context.Context, source snapshot.Snapshot, nodes []*fixtures.Ta
 	r.omitted = p.omitted
 	r.updatable = p.updatable
 	r.droppedFields = p.droppedFields(r.Diff.Changes)
-	r.blockHarmfulSteps(ctx)
+	r.blockHarmfulSteps(ctx, r.Steps)
+	if o.SaveBackup != nil && created == nil {
+		r.planBackup(ctx, p)
+	}
+
 	return r, nil
 }
 
@@ -139,18 +169,18 @@ func (p *planner) dropDoubtfulSteps(wanted snapshot.Snapshot) {
 }
 
 // blockHarmfulSteps keeps betas and names with a slash from the clusters that they would damage.
-func (r *Plan) blockHarmfulSteps(ctx context.Context) {
+func (r *Plan) blockHarmfulSteps(ctx context.Context, steps []Step) {
 	if r.options.IsSimulated {
 		return
 	}
 	deployment := sync.OnceValue(func() harm.Deployment { return harm.Examine(ctx, fixtures.HTTPOptionsOf(r.nodes)) })
-	for i, s := range r.Steps {
+	for i, s := range steps {
 		write := s.harmfulWrite()
 		if write == "" || s.Obstacle != "" || s.deletes {
 			continue
 		}
 		if risk := deployment().RiskOf(write); risk != nil {
-			r.Steps[i].Obstacle = risk.Reason()
+			steps[i].Obstacle = risk.Reason()
 		}
 	}
 }
@@ -195,7 +225,7 @@ func (r *Plan) Kept() (lines []string) {
 // it has of the snapshot.
 func (r *Plan) IsComplete() bool {
 	// Later rounds create the items that the first plan has missed, but they do not update or delete items.
-	if (r.options.Update || r.options.CatchUp != nil) && slices.ContainsFunc(r.Diff.UnreadAfter, snapshot.Hides) {
+	if r.options.mayOverwrite(r.source) && slices.ContainsFunc(r.Diff.UnreadAfter, snapshot.Hides) {
 		return false
 	}
 
@@ -232,7 +262,7 @@ func (r *Plan) NotRestored() (text string) {
 	if lost := r.Diff.Of(func(k snapshot.Kind) bool { return k == snapshot.Ephemeral }).Losses(snapshot.Missing); lost != "" {
 		text = "Left to their clients: " + lost + ".\n"
 	}
-	if r.wanted.Seed.Snapshot == nil { // a seed that someone wrote has no database behind it
+	if r.wanted.Seed.Snapshot == nil || r.wanted.IsBackup() { // neither file stands for a whole database
 		return text
 	}
 
@@ -263,6 +293,12 @@ func (r *Plan) Text() string {
 		default:
 			t.Add("create", s.String())
 		}
+	}
+	for _, key := range slices.SortedFunc(maps.Keys(r.irreversible), snapshot.CompareKeys) {
+		t.Add("no undo", key.String()+": "+r.irreversible[key])
+	}
+	for _, key := range slices.SortedFunc(maps.Keys(r.moved), snapshot.CompareKeys) {
+		t.Add("keep", key.String()+": it is healthy, and only the server has it")
 	}
 	for _, text := range unwritable(r.wanted) {
 		t.Add("cannot", text)

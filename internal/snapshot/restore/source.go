@@ -3,13 +3,32 @@ package restore
 import (
 	"errors"
 	"fmt"
+	"maps"
 
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 )
 
 // An address is no proof that a source is the same: a tunnel can lead to another cluster, a server can start without its data, and seeds
-// have no address at all. So a record holds only for a source that still has most of its items.
+// have no address at all. So a record holds only for a source that still has most of its items. Nacos has two stores, and
+// can lose either store alone, so each store needs its own majority.
+
+type store string
+
+const (
+	database store = "the database (configurations, namespaces and accounts)"
+	raftData store = "the Raft data (persistent instances, settings of services, and switches)"
+)
+
+var stores = []store{database, raftData}
+
+func storeOf(key snapshot.Key) store {
+	if key.Kind.Part() == snapshot.PartServices || key.Kind == snapshot.Switch {
+		return raftData
+	}
+
+	return database
+}
 
 // The causes of the errors of Plan.CheckSource.
 var (
@@ -20,7 +39,7 @@ var (
 // overlap counts the recorded items by what a snapshot says about them.
 type overlap struct{ found, absent, unknown int }
 
-func (o overlap) check() error {
+func (o overlap) check(of store) error {
 	isMost := func(some, others int) bool { return others == 0 || some > others }
 	if isMost(o.found, o.absent+o.unknown) {
 		return nil
@@ -31,17 +50,19 @@ func (o overlap) check() error {
 		cause = ErrUnreadSource
 	}
 
-	return fmt.Errorf("expected a snapshot with most of the items that earlier restores have copied, found %d of %d: %w",
-		o.found, o.found+o.absent+o.unknown, cause)
+	return fmt.Errorf("expected a snapshot with most of the items that earlier restores have copied, found %d of %d in %s: %w",
+		o.found, o.found+o.absent+o.unknown, of, cause)
 }
 
-// overlapWith counts only the items that say something about the source of a plan.
-func (c *Copy) overlapWith(r *Plan) (o overlap) {
+// overlapWith counts only the items of a store that say something about the source of a plan.
+func (c *Copy) overlapWith(r *Plan, of store) (o overlap) {
 	items := r.source.Items()
 	services := r.source.ServicesByKey()
 	for key := range c.items {
 		isSetting := key.Kind == snapshot.Settings || key.Kind == snapshot.Cluster
 		switch {
+		case storeOf(key) != of:
+		case r.moved[key]: // the user has said why the source lacks it
 		case compare.IsBuiltInAdministrator(key): // every cluster has it
 		case items[key].Count > 0:
 			o.found++
@@ -63,7 +84,21 @@ func (c *Copy) checkSource(r *Plan) error {
 		return nil
 	}
 
-	return c.overlapWith(r).check()
+	var problems []error
+	for _, each := range stores {
+		problems = append(problems, c.overlapWith(r, each).check(each))
+	}
+
+	return errors.Join(problems...)
+}
+
+// forgetOtherSource keeps only the items of the stores that are known to be the same in the source of a plan.
+func (c *Copy) forgetOtherSource(r *Plan) {
+	for _, each := range stores {
+		if c.overlapWith(r, each).check(each) != nil {
+			maps.DeleteFunc(c.items, func(key snapshot.Key, _ copiedItem) bool { return storeOf(key) == each })
+		}
+	}
 }
 
 // CheckSource returns the error with which Apply refuses a catch-up whose record may be of another source.

@@ -30,8 +30,11 @@ func (p *planner) dropped(key snapshot.Key, was, is snapshot.Attributes) (names 
 	return names
 }
 
-// update plans a write that catches up, or that puts dropped attributes back. It returns nil if neither is needed and asked for.
+// update plans a write that catches up, or that puts saved or dropped attributes back. It returns nil if none is needed and asked for.
 func (p *planner) update(key snapshot.Key, was, is snapshot.Attributes, write api.Request) *Step {
+	if p.undone != nil {
+		return p.putBack(key, was, is, write)
+	}
 	if step := p.catchUp(key, write); step != nil {
 		return step
 	}

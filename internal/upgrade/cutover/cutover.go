@@ -30,6 +30,9 @@ type Clusters struct {
 	Unread []string
 	// HasRandomPassword reports whether a user of the new cluster still has the password that a restore has made up.
 	HasRandomPassword func(seed.User) bool
+	// HasMoved reports whether the user has kept a persistent instance that only the new cluster has.
+	HasMoved   func(snapshot.Key) bool
+	Identities Identities
 }
 
 // Result is an answer with its reasons.
@@ -68,9 +71,38 @@ func Decide(c Clusters) Result {
 // A catch-up keeps what only the new cluster has changed, so it does not repair this defect.
 const unhealthyAdvice = "; after a restart, that is the known defect unhealthy-after-restart: register the instance again"
 
+const movedAdvice = "; if its provider has moved, catch up with --healthy-instances keep"
+
+// movedItems returns the instances that the user has kept, and their settings. Those settings count only while the old cluster has an
+// instance for them, because servers drop them with the last instance.
+func (c Clusters) movedItems() map[snapshot.Key]bool {
+	moved := map[snapshot.Key]bool{}
+	mark := func(s seed.Service, i seed.Instance, hasMoved bool) {
+		moved[snapshot.InstanceKey(s, i)] = hasMoved
+		moved[snapshot.ClusterKey(s, i)] = hasMoved
+		moved[snapshot.ServiceKey(snapshot.Settings, s, "")] = hasMoved
+	}
+
+	for _, s := range c.New.Services {
+		for _, i := range s.Instances {
+			if c.HasMoved(snapshot.InstanceKey(s, i)) {
+				mark(s, i, true)
+			}
+		}
+	}
+	for _, s := range c.Old.Services {
+		for _, i := range s.Instances {
+			mark(s, i, false)
+		}
+	}
+
+	return moved
+}
+
 func (c Clusters) differences(d compare.Diff) []string {
 	lines := []string{}
 	oldServices := c.Old.ServicesByKey()
+	moved := c.movedItems()
 	for _, change := range d.Changes {
 		_, isOfOldService := oldServices[change.Owner()]
 		switch {
@@ -79,6 +111,9 @@ func (c Clusters) differences(d compare.Diff) []string {
 		case change.Kind == snapshot.Ephemeral || change.Kind == snapshot.Service: // they come and go with the clients
 		case change.Kind == snapshot.Settings && !isOfOldService: // the old cluster has removed the service that its clients have left
 		case change.How == snapshot.New && compare.IsBuiltInAdministrator(change.Key):
+		case change.How == snapshot.New && moved[change.Key]:
+		case change.How == snapshot.New && change.Kind == snapshot.Instance:
+			lines = append(lines, change.String()+": only the new cluster has it"+movedAdvice)
 		case change.How == snapshot.New:
 			lines = append(lines, change.String()+": only the new cluster has it")
 		case change.IsLoss() && change.How == snapshot.Missing:
@@ -107,6 +142,9 @@ func (c Clusters) differences(d compare.Diff) []string {
 func (c Clusters) unread(d compare.Diff) []string {
 	lines := append([]string{}, c.Old.UnseenClients()...)
 	lines = append(lines, c.Unread...)
+	if c.mayBeOne() {
+		lines = append(lines, "whether the two sides are different servers: neither their members, nor their data or clients tell them apart")
+	}
 
 	for _, u := range d.NotCompared() {
 		lines = append(lines, snapshot.DescribeUnread(u))
@@ -131,6 +169,11 @@ func notVisible(d compare.Diff) []string {
 	}
 	if len(d.Omitted) > 0 {
 		lines = append(lines, strings.Join(d.Omitted, "; "))
+	}
+	for _, u := range d.UnreadBefore {
+		if !snapshot.Hides(u) {
+			lines = append(lines, "in the old cluster: "+snapshot.DescribeUnread(u))
+		}
 	}
 
 	return lines

@@ -33,6 +33,7 @@ func TestTheAnswer(t *testing.T) {
 		"an old content":    {old: `configs: [{dataId: a, content: y}]`, now: `configs: [{dataId: a, content: x}]`, answer: cutover.No, text: "content differs"},
 		"a missing item":    {old: `configs: [{dataId: a, content: x}]`, now: empty, answer: cutover.No, text: "only the old cluster"},
 		"a deleted item":    {old: empty, now: `services: [{name: db, instances: [{ip: 127.0.0.9, port: 9}]}]`, answer: cutover.No, text: "only the new cluster"},
+		"a moved instance":  {old: empty, now: `services: [{name: moved, instances: [{ip: 127.0.0.9, port: 9}]}]`, answer: cutover.Yes},
 		"a lost health":     {old: fmt.Sprintf(db, true), now: fmt.Sprintf(db, false), answer: cutover.No, text: "unhealthy-after-restart"},
 		"a random password": {old: `users: [{name: bob, password: a}]`, now: `users: [{name: bob, password: a}]`, answer: cutover.No, text: "random password"},
 		"unread clients":    {old: empty, now: empty, about: `unread: [{part: clients, cause: forbidden}], `, answer: cutover.Unknown, text: "--user"},
@@ -62,9 +63,44 @@ func TestTheAnswer(t *testing.T) {
 			result := cutover.Decide(cutover.Clusters{
 				Old: cluster(c.old, "old", c.inventory, c.about), New: cluster(c.now, "new", "", c.aboutNew), Unread: c.unnamed,
 				HasRandomPassword: func(u seed.User) bool { return u.Name == "bob" },
+				HasMoved:          func(key snapshot.Key) bool { return key.Name == "DEFAULT_GROUP@@moved" },
 			})
 			g.Expect(result.Answer).To(Equal(c.answer), result.Text())
 			g.Expect(result.Text()).To(ContainSubstring(c.text))
+		})
+	}
+}
+
+func TestOneServerIsToldFromTwo(t *testing.T) {
+	for name, c := range map[string]struct {
+		member             string
+		before, now, after float64
+		// answer is empty for a refusal.
+		answer cutover.Answer
+	}{
+		"one server":                       {"a:1", 5, 5, 5, ""},
+		"one server that updates itself":   {"a:1", 5, 6, 7, ""},
+		"another address":                  {"b:1", 5, 5, 5, cutover.Yes},
+		"a newer server with one address":  {"a:1", 5, 6, 5, cutover.Yes},
+		"an older server with one address": {"a:1", 5, 4, 5, cutover.Yes},
+		"one address without times":        {"a:1", 0, 0, 0, cutover.Unknown},
+		"a hidden member":                  {"", 5, 0, 5, cutover.Unknown},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			ids := cutover.Identities{
+				OldBefore: []cutover.Identity{{Name: "old", Member: "a:1", Refreshed: c.before}},
+				New:       []cutover.Identity{{Name: "new", Member: c.member, Refreshed: c.now}},
+				OldAfter:  []cutover.Identity{{Name: "old", Member: "a:1", Refreshed: c.after}},
+			}
+			if c.answer == "" {
+				g.Expect(ids.Check()).To(MatchError(ContainSubstring("old and new both lead to the server a:1")))
+				return
+			}
+
+			empty := snapshot.Snapshot{Seed: seed.Seed{Snapshot: &seed.Snapshot{Inventory: &seed.Inventory{}}}}
+			g.Expect(ids.Check()).To(Succeed())
+			g.Expect(cutover.Decide(cutover.Clusters{Old: empty, New: empty, Identities: ids}).Answer).To(Equal(c.answer))
 		})
 	}
 }

@@ -31,11 +31,17 @@ import (
 type Command struct {
 	// Options need a Progress.
 	Options capture.Options
-	// Update, CatchUp and IsSameSource are as in restore.Options.
+	// Update, CatchUp, IsSameSource and HealthyInstances are as in restore.Options.
 	Update, CatchUp, IsSameSource bool
+	HealthyInstances              restore.Choice
 	Out                           io.Writer
+	// WithTarget returns a command line with the flags that reach the same servers.
+	WithTarget func(words ...string) string
 	// Connect calls use with the servers at some URLs, without any write.
 	Connect func(urls string, use func(*fixtures.Target) error) error
+
+	// isUndo is true while Restore has the backup of an earlier restore.
+	isUndo bool
 }
 
 func (c Command) withNodes(ctx context.Context, urls string, use func([]*fixtures.Target) error) error {
@@ -176,9 +182,16 @@ func (c Command) Restore(ctx context.Context, file, urls string, apply bool) err
 	if err != nil {
 		return exit.With(reports.ExitUsage, err)
 	}
+	if wanted.IsBackup() {
+		if c.CatchUp {
+			return exit.Usage("--catch-up: %w: to put those items back, leave out --catch-up", restore.ErrPartialSource)
+		}
+		c.isUndo = true
+	}
 
 	return c.withNodes(ctx, urls, func(nodes []*fixtures.Target) error {
 		options := restore.Options{Rate: c.Options.Rate, Only: c.Options.Only, Update: c.Update, Progress: c.Options.Progress}
+		options.SaveBackup = func(backup snapshot.Snapshot) error { return c.saveBackup(backup, file) }
 		copied, copyErr := findCopy(wanted, addressesOf(nodes))
 		if c.CatchUp {
 			if copyErr == nil {
@@ -189,6 +202,7 @@ func (c Command) Restore(ctx context.Context, file, urls string, apply bool) err
 			}
 			options.CatchUp = copied
 			options.IsSameSource = c.IsSameSource
+			options.HealthyInstances = c.HealthyInstances
 		}
 
 		plan, err := restore.NewPlan(ctx, wanted, nodes, options)
@@ -204,19 +218,44 @@ func (c Command) Restore(ctx context.Context, file, urls string, apply bool) err
 
 		err = c.carryOut(ctx, plan, apply)
 		_, wasRefused := errors.AsType[*harm.Risk](err)
-		if apply && plan.Writes() > 0 && !wasRefused {
+		if apply && plan.Writes() > 0 && !wasRefused && !errors.Is(err, restore.ErrNoBackup) {
 			c.compact(context.WithoutCancel(ctx), nodes)
 		}
 
-		if apply && copyErr == nil {
+		if !apply || c.isUndo { // a backup is no copy of another cluster
+			return err
+		}
+
+		if copyErr == nil {
 			copyErr = copied.Record(plan)
 		}
-		if apply && copyErr != nil {
+		if copyErr != nil {
 			c.Options.Progress("this restore was not recorded, so --catch-up will take each later change for a conflict: " + copyErr.Error())
 		}
 
 		return err
 	})
+}
+
+// saveBackup prints the way back before the first write, because the run may be killed. A user without a cache directory, as in some
+// containers, gets the backup beside the restored file.
+func (c Command) saveBackup(backup snapshot.Snapshot, restored string) error {
+	var file string
+	dir, cacheErr := restore.BackupsDir()
+	if cacheErr == nil {
+		file, cacheErr = restore.SaveBackup(dir, backup)
+	}
+	if cacheErr != nil {
+		var err error
+		if file, err = restore.SaveBackup(filepath.Dir(restored), backup); err != nil {
+			return fmt.Errorf("%w; %w", cacheErr, err)
+		}
+	}
+
+	fmt.Fprintf(c.Out, "\nThe items that this restore overwrites or deletes (%d) are saved in %s\nTo put them back:\n  %s --apply\n\n",
+		len(backup.About().Replaced), plaintext.Line(file), c.WithTarget("nacos-tck snapshot restore", plaintext.ShellWord(file)))
+
+	return nil
 }
 
 // refuseSource prints the plan, so that the user sees what a confirmation would do.
@@ -290,6 +329,9 @@ func (c Command) carryOut(ctx context.Context, plan *restore.Plan, apply bool) (
 	toDo := "create"
 	done := "Created"
 	switch {
+	case c.isUndo:
+		toDo = "put back"
+		done = "Put back"
 	case c.CatchUp:
 		toDo = "create, update or delete"
 		done = "Created, updated or deleted"
@@ -345,7 +387,7 @@ func (c Command) listLeftOut(lines []string) error {
 	return fmt.Errorf("items that were left out or have lost a field: %d", len(lines))
 }
 
-// listConflicts is listLeftOut for the conflicts of a catch-up.
+// listConflicts is listLeftOut for the conflicts of a catch-up or a backup.
 func (c Command) listConflicts(lines []string) error {
 	if len(lines) == 0 {
 		return nil
@@ -353,7 +395,12 @@ func (c Command) listConflicts(lines []string) error {
 
 	c.list("conflict", lines)
 
-	return fmt.Errorf("conflicts, which stay as they are on the server: %d; give each item the same values on both sides", len(lines))
+	advice := "give each item the same values on both sides"
+	if c.isUndo {
+		advice = "the backup has their earlier values"
+	}
+
+	return fmt.Errorf("conflicts, which stay as they are on the server: %d; %s", len(lines), advice)
 }
 
 // list prints a paragraph with a label before each line, or nothing for no lines.

@@ -12,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 )
 
 // snapshotFlags are the flags that all commands for snapshots have.
@@ -21,6 +22,7 @@ type snapshotFlags struct {
 	update     bool
 	catchUp    bool
 	sameSource bool
+	healthy    string
 	rateName   string
 }
 
@@ -70,7 +72,11 @@ func (f *snapshotFlags) command(c *cobra.Command) Command {
 		reading := target.Options{Use: target.Reading, Unsupported: []string{fixtures.GRPC}}
 		return servers.Use(c, reading, func(open *target.Servers) error { return use(open.Source.Target()) })
 	}
-	return Command{Options: f.options, Update: f.update, CatchUp: f.catchUp, IsSameSource: f.sameSource, Out: c.OutOrStdout(), Connect: connect}
+
+	return Command{
+		Options: f.options, Update: f.update, CatchUp: f.catchUp, IsSameSource: f.sameSource, HealthyInstances: restore.Choice(f.healthy),
+		Out: c.OutOrStdout(), WithTarget: f.target.Command, Connect: connect,
+	}
 }
 
 // New returns the command "snapshot".
@@ -138,6 +144,10 @@ With --update it also puts back the fields that an item has lost, such as the ta
 With --catch-up it also changes and deletes the items that the cluster of the snapshot has changed or deleted since the last restore
 from this machine. An item that has also changed on the server is a conflict, and stays. If the snapshot lacks most of the items
 of that restore, it may be of another cluster: nothing is written, and the exit code is 1, unless you add --same-source.
+A persistent instance that is healthy on the server is a conflict too, until you choose with --healthy-instances.
+
+Before it overwrites or deletes items, it saves them in a backup, and prints the command that puts them back. With such a FILE,
+it writes only those items, and an item that somebody has edited since is a conflict.
 
 With --apply, the exit code is 1 for a conflict, and if an item or a field was left out or lost. It is 2 if the
 snapshot or the server did not show all data.`,
@@ -149,6 +159,12 @@ snapshot or the server did not show all data.`,
 			if f.sameSource && !f.catchUp {
 				return exit.Usage("--same-source: expected --catch-up too, because only a catch-up needs that confirmation")
 			}
+			if choice := restore.Choice(f.healthy); choice != "" && choice != restore.Keep && choice != restore.Delete {
+				return exit.Usage("--healthy-instances: expected keep or delete, found %q", f.healthy)
+			}
+			if f.healthy != "" && !f.catchUp {
+				return exit.Usage("--healthy-instances: expected --catch-up too, because only a catch-up deletes instances")
+			}
 
 			return f.command(c).Restore(c.Context(), args[0], f.servers(), apply)
 		},
@@ -156,6 +172,7 @@ snapshot or the server did not show all data.`,
 	c.Flags().BoolVar(&f.update, "update", false, "also put back the fields that items on the server have lost")
 	c.Flags().BoolVar(&f.catchUp, "catch-up", false, "also bring the changes and deletions since the last restore")
 	c.Flags().BoolVar(&f.sameSource, "same-source", false, "confirm a catch-up from a snapshot that lacks most of the copied items")
+	c.Flags().StringVar(&f.healthy, "healthy-instances", "", "`choice` for healthy persistent instances that the snapshot lacks: keep or delete")
 	c.Flags().BoolVar(&apply, "apply", false, "make the writes of the plan")
 	f.register(c, rateFlag)
 	return c

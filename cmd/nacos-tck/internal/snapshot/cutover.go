@@ -29,13 +29,14 @@ func NewCutover() *cobra.Command {
 OLD and NEW are the URLs of all nodes, or kube://NAMESPACE. Both get the same login. The command lists the clients that are left at OLD,
 the consumers that do not see their providers, the data that differs, and what no server can show.
 
-The exit code is 0 if the data is equal and no client is seen at OLD, 1 if not, and 2 if not all could be read.`,
+The exit code is 0 if the data is equal and no client is seen at OLD, 1 if not, and 2 if not all could be read.
+Two names for one server are refused.`,
 		Example: "  nacos-tck upgrade cutover old-0,old-1,old-2 new-0,new-1,new-2 --user nacos",
 		RunE: func(c *cobra.Command, args []string) error {
 			if f.servers() != "" {
 				args = append(args, f.servers())
 			}
-			if len(args) != 2 {
+			if len(args) != 2 || slices.Contains(args, "") {
 				return exit.Usage("expected the old and the new servers, such as: old-0,old-1 new-0,new-1; found %d arguments", len(args))
 			}
 			if len(f.options.Only) > 0 {
@@ -83,6 +84,13 @@ func (c Command) Cutover(ctx context.Context, oldURLs, newURLs string, asJSON bo
 
 // readClusters reads the clients of the old servers last, because they may subscribe to services that only the new servers still have.
 func (c Command) readClusters(ctx context.Context, oldURLs, newURLs string) (found cutover.Clusters, err error) {
+	if found.Identities, err = c.identify(ctx, oldURLs, newURLs); err != nil {
+		return found, err
+	}
+	if err := found.Identities.Check(); err != nil {
+		return found, exit.With(reports.ExitUsage, err)
+	}
+
 	if found.Old, err = c.take(ctx, oldURLs); err != nil {
 		return found, err
 	}
@@ -94,17 +102,12 @@ func (c Command) readClusters(ctx context.Context, oldURLs, newURLs string) (fou
 		return found, err
 	}
 
-	for _, address := range found.New.Addresses() {
-		if slices.Contains(found.Old.Addresses(), address) {
-			return found, exit.Usage("expected two clusters, found %s in both", address)
-		}
-	}
-
 	copied, err := findCopy(found.Old, found.New.Addresses())
 	if err != nil && len(found.New.Users) > 0 {
 		found.Unread = append(found.Unread, "whether users still have the random passwords of a restore: "+err.Error())
 	}
 	found.HasRandomPassword = copied.HasRandomPassword
+	found.HasMoved = copied.HasMoved
 
 	c.Options.Expected = found.New.Services
 	c.Options.AllClients = true
@@ -118,4 +121,19 @@ func (c Command) readClusters(ctx context.Context, oldURLs, newURLs string) (fou
 	})
 
 	return found, err
+}
+
+// identify keeps both sides open at once, so that its three readings follow each other closely.
+func (c Command) identify(ctx context.Context, oldURLs, newURLs string) (ids cutover.Identities, err error) {
+	err = c.Connect(oldURLs, func(old *fixtures.Target) error {
+		return c.Connect(newURLs, func(next *fixtures.Target) error {
+			ids.OldBefore = cutover.Identify(ctx, old.All())
+			ids.New = cutover.Identify(ctx, next.All())
+			ids.OldAfter = cutover.Identify(ctx, old.All())
+
+			return exit.Default(reports.ExitInterrupted, ctx.Err())
+		})
+	})
+
+	return ids, err
 }

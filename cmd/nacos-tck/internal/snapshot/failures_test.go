@@ -31,6 +31,7 @@ import (
 const (
 	serverError = "500"
 	forbidden   = "403"
+	closed      = "404"
 	timeout     = "timeout"
 	garbage     = "empty object"
 	shortList   = "short list"
@@ -109,6 +110,8 @@ func (p *proxy) serve(w http.ResponseWriter, r *http.Request, node string, next 
 		http.Error(w, "caused: query timed out", http.StatusInternalServerError)
 	case failure{request, forbidden}:
 		http.Error(w, "authorization failed!", http.StatusForbidden)
+	case failure{request, closed}:
+		http.Error(w, "<html>404 Not Found</html>", http.StatusNotFound)
 	case failure{request, garbage}:
 		fmt.Fprint(w, "{}")
 	case failure{request, timeout}: // a write takes effect
@@ -136,7 +139,7 @@ func (p *proxy) pass(request string, body []byte) []byte {
 		return body
 	}
 
-	ways := []string{serverError, forbidden, timeout, garbage}
+	ways := []string{serverError, forbidden, closed, timeout, garbage}
 	if _, isList := shorten(body, shortList); isList {
 		ways = append(ways, shortList)
 		if !withoutSecondCount.MatchString(request) {

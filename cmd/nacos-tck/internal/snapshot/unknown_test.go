@@ -27,6 +27,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/cutover"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/prepare"
 	"github.com/nacos-tck/nacos-tck/refserver"
@@ -84,7 +85,8 @@ func newSite(t *testing.T) *site {
 	s := &site{WithT: NewWithT(t), t: t, nodes: map[string]*fixtures.Target{}}
 	s.command = Command{
 		Options: capture.Options{Contents: true, Progress: func(string) {}}, CatchUp: true, Out: &s.out,
-		Connect: func(name string, use func(*fixtures.Target) error) error { return use(s.nodes[name]) },
+		WithTarget: func(words ...string) string { return strings.Join(words, " ") },
+		Connect:    func(name string, use func(*fixtures.Target) error) error { return use(s.nodes[name]) },
 	}
 
 	return s
@@ -271,6 +273,11 @@ func TestTheAnswerOfUnusualServers(t *testing.T) {
 		{answering("/communication/", http.StatusForbidden, ""), false, cutover.Yes},
 		{answering("/service/names", http.StatusNotImplemented, ""), false, cutover.Yes},
 		{answering("/core/cluster/", http.StatusForbidden, ""), false, cutover.Yes},
+		{answering("/auth/", http.StatusNotFound, "closed"), false, cutover.Unknown},
+		{answering("/auth/permissions", http.StatusMethodNotAllowed, ""), false, cutover.Unknown},
+		{answering("/switches", http.StatusNotFound, ""), false, cutover.Unknown},
+		{answering("beta=true", http.StatusNotFound, ""), false, cutover.Unknown},
+		{answering("/service/names", http.StatusNotFound, ""), false, cutover.Unknown},
 		{answering("search=blur", http.StatusForbidden, ""), false, cutover.Unknown},
 	} {
 		synctest.Test(t, func(t *testing.T) {
@@ -405,6 +412,7 @@ services: [{name: db, namespace: prod, protectThreshold: 0.5, instances: [{ip: 1
 			s.Expect(server.Apply(s.parse(cmp.Or(c.own, "{}")))).To(Succeed())
 			time.Sleep(time.Second) // virtual time, until the push
 			s.command.IsSameSource = true
+			s.command.HealthyInstances = restore.Delete
 			s.command.Options.Only = c.only
 
 			code := s.restore(cmp.Or(c.source, "{}"))
