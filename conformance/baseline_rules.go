@@ -9,7 +9,7 @@ import (
 func baselinesOf(o Options, d deployment) (answers, old *baseline.File) {
 	rules := baseline.CurrentRules(o.Source.Target().TestedAs(), d.shown.EmbeddedStorage == harm.Yes)
 	if o.Baseline != nil {
-		old = o.Baseline.file.ForRun(rules, varyingOf(o))
+		old = o.Baseline.file.ForRun(rules, varyingOf(o), o.Accepted...)
 		rules = old.Rules
 	}
 

@@ -19,6 +19,8 @@ type BaselineRun struct {
 	Expectations string `json:"expectations,omitempty"`
 	// IsNarrowed is true if the run has selected only a part of the checks of the baseline.
 	IsNarrowed bool `json:"narrowed,omitempty"`
+	// HasFirstRules is true if the answers were compared by the rules of release 0.6.0.
+	HasFirstRules bool `json:"firstRules,omitempty"`
 }
 
 // Baseline is what the log of a run keeps of its baseline.
@@ -41,6 +43,8 @@ type Acceptance struct {
 	// Value is the value of the difference, and Limit its highest count. An empty field accepts anything.
 	Value string `json:"value,omitempty"`
 	Limit int    `json:"limit,omitempty"`
+	// HasFirstRules is true if the value was found by the rules of release 0.6.0.
+	HasFirstRules bool `json:"firstRules,omitempty"`
 }
 
 func (d Difference) isAcceptedBy(a Acceptance) bool {

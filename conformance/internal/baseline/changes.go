@@ -91,7 +91,7 @@ func (f *File) Changes(old Case, attempts []Attempt) []Change {
 			return at < 0 || (earlier[at].New != c.New && f.mayAgreeByChance(c))
 		})
 	}
-	return f.alsoInEdition1(all, old, attempts)
+	return f.withoutFalseOrders(all, first, attempts[len(attempts)-1])
 }
 
 // mayAgreeByChance reports whether the baseline may show only by chance no variation in the subject of a change. That is so for a value

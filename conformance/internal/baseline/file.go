@@ -58,8 +58,6 @@ type File struct {
 	clock *clock
 	// marked has the properties that the user has marked as varying.
 	marked []Varying
-	// inEdition1 is nil unless release 0.6.0 has written the file.
-	inEdition1 *File
 	// varying has the properties that the two attempts at any case disagree on.
 	varying func() set
 }

@@ -219,12 +219,12 @@ var masks = []*mask{
 		reason: "The addresses of the server and of its clients depend on the machine.",
 	},
 	{
-		name: "class-loader", releases: allReleases, since: edition2, equivalent: withPlainClassLoader,
+		name: "class-loader", releases: allReleases, equivalent: withPlainClassLoader,
 		reason: "The class loader in the text of an exception depends on how Java was started.",
 	},
 	{
 		// Source: nacos 2.5.1 naming/misc/SwitchManager.java
-		name: "restored-status", releases: allReleases, since: edition2, properties: whole(`overriddenServerStatus`), equivalent: emptyAsNull,
+		name: "restored-status", releases: allReleases, properties: whole(`overriddenServerStatus`), equivalent: emptyAsNull,
 		reason: "A run sets this switch back to null, and Nacos then stores an empty text.",
 	},
 

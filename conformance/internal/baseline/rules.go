@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // edition counts the releases of nacos-tck that have changed how answers are read or compared.
@@ -35,8 +36,9 @@ func CurrentRules(testedAs string, hasEmbeddedStorage bool) Rules {
 
 // ForRun returns the baseline for the comparison with a server that would get other rules by itself. The result shares its answers with f.
 // The answers of the run must get the Rules of the result, because they are compared with the old answers, and stored beside them.
-func (f *File) ForRun(own Rules, marked []Varying) *File {
+func (f *File) ForRun(own Rules, marked []Varying, accepted ...reports.Acceptance) *File {
 	rules := f.Rules
+	rules.Edition = f.editionFor(accepted)
 	rules.HasEmbeddedStorage = rules.HasEmbeddedStorage && own.HasEmbeddedStorage
 
 	forRun := f.withRules(rules)

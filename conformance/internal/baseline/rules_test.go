@@ -7,6 +7,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -71,6 +72,11 @@ func TestABaselineIsComparedByItsOwnRules(t *testing.T) {
 	const old, now = `{"a":1,"totalCount":1,"pageItems":[{"b":1}]}`, `{"a":2,"totalCount":1,"pageItems":[{"b":2}]}`
 	g.Expect(of060.changesOf(page, old, now)).To(ConsistOf(HaveField("Path", "a")))
 	g.Expect(of070.changesOf(page, old, now)).To(HaveLen(2))
+	g.Expect(of060.changesOf(Reader{Route: "search-configs.v1"}, `[1,2]`, `[2,1]`)).To(BeEmpty())
+
+	for accepted, changes := range map[reports.Acceptance]int{{}: 1, {Value: "of 0.7.0"}: 2, {Value: "renewed", HasFirstRules: true}: 1} {
+		g.Expect(of060.ForRun(Rules{}, nil, accepted).changesOf(page, old, now)).To(HaveLen(changes))
+	}
 
 	g.Expect(stored(t, Rules{Edition: currentEdition + 1}, nil)).Error().To(MatchError(ContainSubstring("or later")))
 }

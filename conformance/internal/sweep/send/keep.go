@@ -20,9 +20,11 @@ func (a *Attempt) WholeReader(r *description.Route, with description.Variables) 
 		return baseline.Reader{}
 	}
 
+	tags := a.Variables.And(with)["tagFilter"]
 	return baseline.Reader{
 		Route: r.ID(), Names: a.Names(), User: a.run.Target.User, IsWrite: r.IsWrite(), IsAboutServer: r.Shows != nil,
 		ShowsOthers: r.ShowsOthers || isOutsideOwnNamespace(r, a.Variables.And(with)), HasOtherSettings: a.run.hasOtherSettings,
+		HasTagFilter: tags != "" && tags != description.Absent,
 	}
 }
 
@@ -39,6 +41,8 @@ func (a *Attempt) ReadWhole(reader baseline.Reader, answer Response) (baseline.A
 	if !a.run.keepsAnswers() {
 		return baseline.Answer{}, nil
 	}
+
+	reader.For = a.run.Answers
 	return reader.Read(answer.Answer, answer.header)
 }
 
