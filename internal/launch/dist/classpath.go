@@ -26,7 +26,9 @@ var (
 	startClass    = regexp.MustCompile(`(?m)^Start-Class: (\w[\w.]*)$`)
 	// needsLauncher matches the attributes that would lose their effect in an unpacked server.
 	needsLauncher = regexp.MustCompile(`(?mi)^(Class-Path|Add-Opens|Add-Exports|Enable-Native-Access|Launcher-Agent-Class|Loader-[\w-]+):`)
-	namesMoreJars = regexp.MustCompile(`(?mi)^Class-Path:`)
+	namesMoreJars = regexp.MustCompile(`(?mi)^Class-Path:(.*)$`)
+	// jarInSameFolder matches the URLs that need no decoding, and name no other folder.
+	jarInSameFolder = regexp.MustCompile(`^[\w.+-]+\.jar$`)
 )
 
 // classPath has the sources of the classes that "java -jar" loads.
@@ -82,13 +84,33 @@ func findPlugins(dir string) (jars []string, err error) {
 		jar := filepath.Join(dir, name)
 		jars = append(jars, jar)
 
+		// Java looks for the files of a Class-Path beside the target of a link.
+		jar, err = filepath.EvalSymlinks(jar)
+		if err != nil {
+			return err
+		}
+
 		manifest, err := readManifest(jar)
-		if namesMoreJars.MatchString(manifest) {
-			return fmt.Errorf("the manifest of plugins/%s has a Class-Path", name)
+		if added := addedByManifest(manifest, filepath.Dir(jar)); added != "" {
+			return fmt.Errorf("the manifest of plugins/%s has a Class-Path with %.80q", name, added)
 		}
 		return err
 	})
 	return jars, err
+}
+
+// addedByManifest returns an entry of a Class-Path that may add classes or change their order, or "". Java ignores missing files, such as
+// the translations that the Derby plugin names.
+func addedByManifest(manifest, dir string) string {
+	for _, attribute := range namesMoreJars.FindAllStringSubmatch(manifest, -1) {
+		for entry := range strings.FieldsSeq(attribute[1]) {
+			_, err := os.Stat(filepath.Join(dir, entry))
+			if !jarInSameFolder.MatchString(entry) || !errors.Is(err, fs.ErrNotExist) {
+				return entry
+			}
+		}
+	}
+	return ""
 }
 
 // key identifies the content and the order of the jars, and the build of Java.

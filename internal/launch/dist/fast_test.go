@@ -90,7 +90,7 @@ func TestWhatKeepsTheOrdinaryStart(t *testing.T) {
 		"one level":    {file: "plugins/a/b/c.jar", content: jarWith("")},
 		"not a valid":  {file: "plugins/a.jar"},
 		"character":    {file: "plugins/a:b.jar", content: jarWith("")},
-		"Class-Path":   {file: "plugins/a.jar", content: zipped(map[string]string{manifestFile: "Class-Path: b.jar\n"})},
+		"Class-Path":   {file: "plugins/a.jar", content: zipped(map[string]string{manifestFile: "Class-Path: ../b.jar\n"})},
 		"own settings": {file: serverJar, content: serverWith(bootManifest+"Loader-Path: lib\r\n", "")},
 	} {
 		g, d := NewWithT(t), newBuild(t)
@@ -104,6 +104,17 @@ func TestWhatKeepsTheOrdinaryStart(t *testing.T) {
 		g.Expect(program.Attempt).To(BeNil(), says)
 		g.Expect(program.Notice).To(MatchRegexp(says))
 	}
+}
+
+func TestAClassPathOfMissingFilesAllowsTheFastStart(t *testing.T) {
+	g := NewWithT(t)
+	dir := t.TempDir()
+	write(t, filepath.Join(dir, "derby.jar"), zipped(map[string]string{manifestFile: "Class-Path: locale_cs.jar loca\r\n le_de.jar\r\n"}))
+	g.Expect(findPlugins(dir)).To(HaveLen(1))
+
+	write(t, filepath.Join(dir, "locale_de.jar"), jarWith(""))
+	_, err := findPlugins(dir)
+	g.Expect(err).To(MatchError(ContainSubstring(`Class-Path with "locale_de.jar"`)))
 }
 
 func TestEachClusterTestsThePackageUntilItHasStarted(t *testing.T) {
