@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -27,7 +28,8 @@ const passwordOfSchema = "If the schema of your database creates that user, its 
 // accountCacheTime is how long Nacos may not know a new user.
 const accountCacheTime = 15 * time.Second
 
-// detect waits for the server at host:port, which may have been set up for HTTPS.
+// detect waits for the server at host:port, which may have been set up for HTTPS. It creates a missing administrator, so it is only
+// for servers that this program has started.
 func (o Options) detect(ctx context.Context, hostPort string) (*fixtures.Target, error) {
 	await := func(a fixtures.Address) (*fixtures.Remote, error) {
 		return fixtures.Await(ctx, cmp.Or(o.Wait, DefaultWait), a, o.Dial, o.Unsupported...)
@@ -39,7 +41,9 @@ func (o Options) detect(ctx context.Context, hostPort string) (*fixtures.Target,
 		address.URL = "https://" + hostPort
 		remote, err = await(address)
 	}
-	if err != nil && o.Official && address.User == Administrator {
+
+	mayLackAdministrator := fixtures.IsLoginRefused(err) || (err != nil && o.Official)
+	if mayLackAdministrator && address.User == Administrator {
 		if problem := o.createAdministrator(ctx, address); problem != nil {
 			return nil, errors.Join(err, problem)
 		}
@@ -47,7 +51,7 @@ func (o Options) detect(ctx context.Context, hostPort string) (*fixtures.Target,
 			remote, err = await(address)
 			return err == nil
 		})
-		if err != nil && address.Password != InitialPassword {
+		if err != nil && o.Official && address.Password != InitialPassword {
 			return nil, fmt.Errorf("%w. %s", err, passwordOfSchema)
 		}
 	}
@@ -68,6 +72,8 @@ func (o Options) createAdministrator(ctx context.Context, address fixtures.Addre
 		switch a := ask(ctx, target, v.CreateAdministrator(address.Password)); {
 		case a.IsMissing():
 			return errors.New("no administrator could be created")
+		case hasAdministrator(a) && !o.Official && o.Nodes == 1:
+			return errors.New("the server already has an administrator")
 		case !a.LacksRoute(): // the login shows whether it has worked, here or at another node
 			return nil
 		}
@@ -75,5 +81,13 @@ func (o Options) createAdministrator(ctx context.Context, address fixtures.Addre
 	if address.Password == InitialPassword { // the server has this user, but has not read it yet
 		return nil
 	}
+	if !o.Official {
+		return errors.New("the server has no route that creates an administrator")
+	}
 	return ErrInitialPassword
+}
+
+// hasAdministrator reads the answer to the creation of an administrator. Nacos reports the conflict in the body.
+func hasAdministrator(a api.Answer) bool {
+	return a.Status == http.StatusConflict || a.JSON()["code"] == float64(http.StatusConflict)
 }

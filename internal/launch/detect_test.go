@@ -72,6 +72,36 @@ func TestStartedServerReadsItsUsersLate(t *testing.T) {
 	}
 }
 
+func TestOnlyAStartedServerGetsAnAdministrator(t *testing.T) {
+	g := NewWithT(t)
+	var isCreated atomic.Bool
+	site := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch {
+		case isCreated.Load():
+			(&newServer{isSince24: true}).ServeHTTP(w, r)
+		case strings.HasSuffix(r.URL.Path, "/admin"):
+			isCreated.Store(r.FormValue("password") == InitialPassword)
+		default:
+			(&newServer{readsUsers: time.Now().Add(time.Hour)}).ServeHTTP(w, r)
+		}
+	}))
+	defer site.Close()
+
+	start := func(user, password string) error {
+		o := Options{Nodes: 1, Address: fixtures.Address{User: user, Password: password}}
+		_, err := o.detect(t.Context(), site.Listener.Addr().String())
+		return err
+	}
+
+	running := []fixtures.Address{{URL: site.URL, User: Administrator, Password: InitialPassword}}
+	g.Expect(Connect(t.Context(), running, Options{})).Error().To(Satisfy(fixtures.IsLoginRefused))
+	g.Expect(start("alice", InitialPassword)).To(Satisfy(fixtures.IsLoginRefused))
+	g.Expect(isCreated.Load()).To(BeFalse())
+
+	g.Expect(start(Administrator, InitialPassword)).To(Succeed())
+	g.Expect(start(Administrator, "other")).To(MatchError(HaveSuffix("already has an administrator")))
+}
+
 func TestLoginIsRepeatedOnceAfterAWait(t *testing.T) {
 	g, server := NewWithT(t), &newServer{readsUsers: time.Now().Add(accountCacheTime)}
 	site := httptest.NewServer(server)

@@ -49,7 +49,7 @@ type Options struct {
 	Unsupported []string
 	// Wait is the time limit for the start of a node, by default DefaultWait.
 	Wait time.Duration
-	// Official is true for servers that this package configures. They get an administrator, and must store writes to be ready.
+	// Official is true for servers that this package configures. They must store writes to be ready.
 	Official bool
 	// ForFaults prepares the nodes for all faults, which can make them slower.
 	ForFaults bool
