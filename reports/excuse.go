@@ -39,7 +39,7 @@ func (e Expectation) allows(c CheckResult, s Symptom) bool {
 		return false
 	case known.Code != "" && known.Code != s.Code && known.Code != s.Cause:
 		return false
-	case known.Case != "" && known.Case != s.Case:
+	case known.Case != "" && known.Case != s.Case && known.Case != s.narrowestCase():
 		return false
 	case known.Percent > 0 && s.Total > 0 && 100*s.Count > known.Percent*s.Total:
 		return false

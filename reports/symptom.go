@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 )
 
 // Symptom is one way in which a check has not passed. It has no names or times of a run, so another run can show it again.
@@ -14,6 +15,8 @@ type Symptom struct {
 	Cause string `json:"cause,omitempty"`
 	// Case says what has failed: a case of the sweep, the kind of the deviation in a scenario, or a kind of data.
 	Case string `json:"case,omitempty"`
+	// Property is the missing or wrong property, if the check examines several. An excuse can name the case alone, or as "case: property".
+	Property string `json:"property,omitempty"`
 	// Count is the number of lost or wrong items among Total items. Both are absent if the check does not count.
 	Count int `json:"count,omitempty"`
 	Total int `json:"total,omitempty"`
@@ -24,8 +27,8 @@ type Symptom struct {
 // String returns the symptom for people.
 func (s Symptom) String() string {
 	text := s.narrowestCode()
-	if s.Case != "" {
-		text += " (" + s.Case + ")"
+	if name := s.narrowestCase(); name != "" {
+		text += " (" + name + ")"
 	}
 
 	switch {
@@ -39,6 +42,13 @@ func (s Symptom) String() string {
 
 func (s Symptom) narrowestCode() string { return cmp.Or(s.Cause, s.Code) }
 
+func (s Symptom) narrowestCase() string {
+	if s.Case == "" || s.Property == "" {
+		return s.Case + s.Property
+	}
+	return s.Case + ": " + s.Property
+}
+
 // Known returns the excuse for the symptom. Its limit leaves room for chance, but stays halfway below the total unless nearly all items
 // were wrong. If only a few items were then right, chance decides about those, so there is no limit.
 //
@@ -47,7 +57,7 @@ func (s Symptom) narrowestCode() string { return cmp.Or(s.Cause, s.Code) }
 func (s Symptom) Known() KnownSymptom {
 	const factor, margin, nearlyAll = 3, 5, 0.8
 
-	known := KnownSymptom{Code: s.narrowestCode(), Case: s.Case}
+	known := KnownSymptom{Code: s.narrowestCode(), Case: s.narrowestCase()}
 	isNearlyAll := s.Total > 0 && float64(s.Count) >= nearlyAll*float64(s.Total)
 	if s.Count == 0 || (isNearlyAll && s.Total-s.Count <= margin) {
 		return known
@@ -77,17 +87,30 @@ type KnownSymptom struct {
 
 // Observed returns the symptoms of a result that is no pass. There is at least one.
 func (r Result) Observed() []Symptom {
+	if len(r.Symptoms) == 0 {
+		return []Symptom{{Code: r.Code, Case: r.caseOfDeviation()}}
+	}
+
+	// A check reports its properties before the deviation is known.
+	symptoms := slices.Clone(r.Symptoms)
+	for i, s := range symptoms {
+		if s.Property != "" {
+			symptoms[i].Case = cmp.Or(s.Case, r.caseOfDeviation())
+		}
+	}
+	return symptoms
+}
+
+func (r Result) caseOfDeviation() string {
 	switch {
-	case len(r.Symptoms) > 0:
-		return r.Symptoms
 	case r.Deviation == nil:
-		return []Symptom{{Code: r.Code}}
+		return ""
 	case r.Deviation.Kind == MissingRoute: // only the other selected scenarios tell a missing route from a refusal
-		return []Symptom{{Code: r.Code, Case: string(Refused)}}
+		return string(Refused)
 	}
 
 	// A refused write and a lost write have the same reason code, because the check misses the item in both cases.
-	return []Symptom{{Code: r.Code, Case: string(r.Deviation.Kind)}}
+	return string(r.Deviation.Kind)
 }
 
 // Observed returns the symptoms of a check that has not passed. There is at least one.

@@ -4,6 +4,7 @@ package fields
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/onsi/gomega"
 
@@ -40,26 +41,46 @@ func Check(variant, event string) suites.Check {
 		if _, came := h.Named(event).First(); !came {
 			h.Decide(reports.Inapplicable, reports.NoRequest, "the server has sent no such request")
 		}
-		request := match.HaveResponse(event)
-		for _, f := range slices.Concat(commonFields, requestFields[variant]) {
-			request = request.Satisfying(f.String(), func(a match.Answer) bool { return f.isIn(a.JSON()) })
-		}
-		if variant == "push" {
-			for _, f := range serviceFields {
-				request = request.Satisfying(f.String()+" in serviceInfo", func(a match.Answer) bool {
-					service, _ := a.JSON()["serviceInfo"].(map[string]any)
-					return f.isIn(service)
-				})
+
+		// Each field is a symptom, so that the excuse for one missing field hides no other field.
+		var symptoms []reports.Symptom
+		var lacked []string
+		for _, f := range fieldsOf(variant) {
+			if isPresent, _ := match.HaveResponse(event).Satisfying(f.String(), f.isIn).Match(h); !isPresent {
+				symptoms = append(symptoms, reports.Symptom{Code: match.WrongBody, Property: f.name})
+				lacked = append(lacked, f.String())
 			}
+		}
+		h.ReportSymptoms(symptoms)
+
+		request := match.HaveResponse(event)
+		for _, f := range fieldsOf(variant) {
+			request = request.Satisfying(match.List(lacked), f.isIn)
 		}
 		g.Expect(h).To(request)
 	}).Of("connection").Over(suites.GRPC)
 }
 
+func fieldsOf(variant string) []field {
+	all := slices.Concat(commonFields, requestFields[variant])
+	if variant == "push" {
+		for _, f := range serviceFields {
+			all = append(all, field{"serviceInfo." + f.name, f.kind})
+		}
+	}
+	return all
+}
+
 func (f field) String() string { return fmt.Sprintf("%q as a JSON %s", f.name, f.kind) }
 
-func (f field) isIn(object map[string]any) bool {
-	switch object[f.name].(type) {
+func (f field) isIn(request match.Answer) bool {
+	var value any = request.JSON()
+	for name := range strings.SplitSeq(f.name, ".") {
+		object, _ := value.(map[string]any)
+		value = object[name]
+	}
+
+	switch value.(type) {
 	case map[string]any:
 		return f.kind == "object"
 	case string:
