@@ -73,7 +73,8 @@ func (c *console) whole(problems []Problem) {
 	c.areas()
 	c.details(problems)
 	c.knownDefects()
-	c.section("Known failures:", c.knownFailures())
+	c.section("Known failures:", c.excused(knownFailure, expectationReason))
+	c.section("Newer than the expectations file:", c.excused(newerThanFile, CheckResult.Cause))
 	if c.Verbose {
 		c.section("Not tested:", c.notTested())
 		c.legend()
@@ -243,11 +244,12 @@ func (c *console) bar(t tally) string {
 }
 
 // knownFailures returns the failures that the expectations explain.
-func (c *console) knownFailures() []string {
+// excused lists the checks of a group whose failures do not fail the run.
+func (c *console) excused(g group, reason func(CheckResult) string) []string {
 	var lines []string
 	for _, check := range c.run.Checks {
-		if c.Verbose && failed(check.Verdict) && check.Expectation.Status == Expected {
-			lines = append(lines, fmt.Sprintf("%s  %s: %s", check.ID, check.Verdict, expectationReason(check)))
+		if c.Verbose && groupOf(check) == g {
+			lines = append(lines, fmt.Sprintf("%s  %s: %s", check.ID, check.Verdict, reason(check)))
 		}
 	}
 	return lines

@@ -1,6 +1,9 @@
 package reports
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func failureWith(symptoms ...Symptom) CheckResult {
 	return CheckResult{ID: "a", Verdict: Fail, Code: symptoms[0].Code, Symptoms: symptoms}
@@ -104,5 +107,21 @@ func TestAReportOfAnEarlierReleaseKeepsItsExcuses(t *testing.T) {
 
 	if len(run.NewChecks()) != 1 || !run.Checks[1].isExcusedByBaseline() {
 		t.Errorf("expected a new check and a failure of the baseline, found %+v", run.Checks)
+	}
+}
+
+func TestANewerCheckIsNoKnownFailure(t *testing.T) {
+	var run Run
+	for _, v := range []Verdict{Fail, Fail, Untestable, Inconclusive} {
+		run.Checks = append(run.Checks, CheckResult{ID: "a", Verdict: v})
+	}
+	Apply([]Expectation{{Check: "a", Excuse: ExcuseNewCheck, MayPass: true}}, run.Checks)
+
+	const want = "3 checks fail, but are newer than your expectations file. 1 check is inconclusive, but is newer"
+	if found := run.NewChecks()[0].Text; !strings.HasPrefix(found, want) {
+		t.Errorf("expected %q, found %q", want, found)
+	}
+	if found := run.counts(); found != "0 of 4 checks passed, 3 newer than the expectations, 1 inconclusive" {
+		t.Errorf("expected counts without known failures, found %q", found)
 	}
 }

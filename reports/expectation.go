@@ -145,13 +145,26 @@ func (r *Run) NewChecks() []Statement {
 	if len(details) == 0 {
 		return nil
 	}
-	text := fmt.Sprintf("Newer than the expectations file and not passed: %s. New checks change the exit code only after you "+
-		"renew the file with --write-expectations. If you wrote the file yourself and it has no key catalogue, add the line \"format: 2\".",
-		number(len(details), "check"))
+
+	failures := r.total().Counts[newerThanFile]
+	text := newerSentence(failures, "fails", "fail") + newerSentence(len(details)-failures, "is inconclusive", "are inconclusive") +
+		"New checks change the exit code only after you renew the file with --write-expectations. " +
+		`If you wrote the file yourself and it has no key catalogue, add the line "format: 2".`
 	if more := len(details) - mostDetails; more > 0 {
 		details = append(details[:mostDetails], fmt.Sprintf("and %d more", more))
 	}
 	return []Statement{{Topic: "new-checks", Kind: StatementWarning, Text: text, Details: details}}
+}
+
+// newerSentence returns a sentence and a space, or "" for no checks.
+func newerSentence(checks int, singular, plural string) string {
+	switch checks {
+	case 0:
+		return ""
+	case 1:
+		return fmt.Sprintf("1 check %s, but is newer than your expectations file. ", singular)
+	}
+	return fmt.Sprintf("%d checks %s, but are newer than your expectations file. ", checks, plural)
 }
 
 // TopicBroadExcuses is the topic of the warnings about files of earlier releases, which excuse more than their runs have observed.

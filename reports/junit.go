@@ -120,6 +120,8 @@ func message(c CheckResult) string {
 	switch {
 	case c.Expectation.Status == Stale:
 		return actualText(c)
+	case c.isExcusedAsNew():
+		return fmt.Sprintf("%s: %s (%s)", c.label(), c.Reason, ReasonNewCheck)
 	case c.Expectation.Reason != "":
 		return fmt.Sprintf("%s: %s (known: %s)", c.label(), c.Reason, expectationReason(c))
 	case c.Blocked:

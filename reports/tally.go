@@ -14,6 +14,7 @@ const (
 	blocked       group = "blocked"
 	notExamined   group = "not examined"
 	knownFailure  group = "known failures"
+	newerThanFile group = "newer than the expectations"
 	undecided     group = "inconclusive"
 	internalError group = "not evaluated"
 )
@@ -29,6 +30,7 @@ var looks = map[group]struct {
 	blocked:       {sign: "b", color: Fail, class: "blocked"},
 	notExamined:   {sign: "-", color: NotRun, class: "unexamined"},
 	knownFailure:  {sign: "x", color: NotRun, class: "known"},
+	newerThanFile: {sign: "n", color: NotRun, class: "known"},
 	undecided:     {sign: "?", color: Inconclusive, class: "undecided"},
 	internalError: {sign: "!", color: HarnessError, class: "error"},
 }
@@ -41,6 +43,8 @@ func groupOf(c CheckResult) group {
 	switch {
 	case c.Verdict == Pass:
 		return passed
+	case failed(c.Verdict) && c.isExcusedAsNew():
+		return newerThanFile
 	case failed(c.Verdict) && c.Expectation.Status == Expected:
 		return knownFailure
 	case c.Blocked:
@@ -75,14 +79,14 @@ func (t *tally) add(c CheckResult) {
 
 // groups returns those that have a check.
 func (t tally) groups() []group {
-	all := []group{passed, failing, blocked, notExamined, knownFailure, undecided, internalError}
+	all := []group{passed, failing, blocked, notExamined, knownFailure, newerThanFile, undecided, internalError}
 	return slices.DeleteFunc(all, func(g group) bool { return t.Counts[g] == 0 })
 }
 
 func (t tally) outcomes() Outcomes {
 	return Outcomes{
 		Passed: t.Counts[passed], Failed: t.Counts[failing], Blocked: t.Counts[blocked], NotExamined: t.Counts[notExamined],
-		FailedAsExpected: t.Counts[knownFailure], Inconclusive: t.Counts[undecided], NotEvaluated: t.Counts[internalError],
+		FailedAsExpected: t.Counts[knownFailure] + t.Counts[newerThanFile], Inconclusive: t.Counts[undecided], NotEvaluated: t.Counts[internalError],
 	}
 }
 

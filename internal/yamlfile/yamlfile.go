@@ -32,9 +32,13 @@ type Positions struct {
 }
 
 // Of returns the position of a list item such as users[0] as "file:line: users[0]", or only the path for data without a file.
+// Other paths get no line.
 func (p Positions) Of(path string) string {
 	if line, known := p.lines[path]; known {
 		return p.file + ":" + strconv.Itoa(line) + ": " + path
+	}
+	if p.file != "" {
+		return p.file + ": " + path
 	}
 	return path
 }
