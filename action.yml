@@ -10,11 +10,17 @@ inputs:
   process:
     description: Command that starts the server, such as ./server --port {port}. It is used instead of target.
     default: ""
+  dist:
+    description: A build of Nacos to start, as a folder or an archive. In the path of an archive, * can stand for the version.
+    default: ""
+  expectations:
+    description: The file with accepted changes and known failures
+    default: ""
   adapter:
     description: For client, the command that starts the adapter, such as python adapter.py. Without it, nacos-sdk-go is tested.
     default: ""
   flags:
-    description: Other flags of the command, such as --expectations known.yaml or --threshold 'p99<20ms'
+    description: Other flags of the command, such as --level must or --threshold 'p99<20ms'
     default: ""
   results:
     description: Directory for the reports, another one for each use in a job. They are also kept as an artifact of the job.
@@ -31,10 +37,13 @@ inputs:
       For bench, a directory without a result gets the new one.
     default: ""
   base:
-    description: For bench, the server to compare with in the same test, as for bench pair --a
+    description: For conformance and bench, the old build to compare with. It is a start command, a distribution, an image or an address.
+    default: ""
+  base-key:
+    description: For conformance, a text that changes whenever the old build does, such as its commit. With it, the baseline is cached.
     default: ""
   max:
-    description: For baseline and base, the percentage by which the server may be worse, such as 10%
+    description: For bench with baseline or base, the percentage by which the server may be worse, such as 10%
     default: ""
 outputs:
   exit-code:
@@ -49,19 +58,58 @@ runs:
         if command -v go > /dev/null; then echo "has-go=true" >> "$GITHUB_OUTPUT"; fi
         # Artifacts need different names, and nothing tells two calls of a reusable workflow apart.
         echo "suffix=-$(od -An -N4 -tx1 /dev/urandom | tr -d ' \n')" >> "$GITHUB_OUTPUT"
+    - id: keys
+      shell: bash
+      env:
+        BASE: ${{ inputs.base }}
+        BASE_KEY: ${{ inputs.base-key }}
+        FLAGS: ${{ inputs.flags }}
+      run: |
+        sum=(sha256sum)
+        if ! command -v sha256sum > /dev/null; then sum=(shasum -a 256); fi
+        digest() { "${sum[@]}" | cut -c 1-32; }
+
+        # The ref of the action can be a branch, so only its files identify the version of nacos-tck.
+        files=$(cd "$GITHUB_ACTION_PATH" && find . -name .git -prune -o -type f -exec "${sum[@]}" {} + | LC_ALL=C sort | digest)
+        program=nacos-tck-$RUNNER_OS-$RUNNER_ARCH-$files
+        echo "program=$program" >> "$GITHUB_OUTPUT"
+
+        if [ -n "$BASE_KEY" ]; then
+          settings=$(printf '%s\0' "$program" "$BASE_KEY" "$BASE" "$FLAGS" "$NACOS_TCK_USER" | digest)
+          echo "baseline=nacos-tck-baseline-$settings" >> "$GITHUB_OUTPUT"
+        fi
+    - id: program
+      uses: actions/cache/restore@v4
+      with:
+        path: ${{ runner.temp }}/nacos-tck
+        key: ${{ steps.keys.outputs.program }}
     # This changes the Go version of later steps, so it is only for runners without any.
     - uses: actions/setup-go@v6
-      if: steps.job.outputs.has-go != 'true'
+      if: steps.job.outputs.has-go != 'true' && steps.program.outputs.cache-hit != 'true'
       with: { go-version: "1.26", cache: false }
-    - shell: bash
+    - if: steps.program.outputs.cache-hit != 'true'
+      shell: bash
       env: { CGO_ENABLED: "0", GOTOOLCHAIN: auto, GOWORK: "off", GOFLAGS: "", GOOS: "", GOARCH: "" }
       run: go -C "$GITHUB_ACTION_PATH" build -o "$RUNNER_TEMP/nacos-tck" ./cmd/nacos-tck
+    - uses: actions/cache/save@v4
+      if: steps.program.outputs.cache-hit != 'true'
+      with:
+        path: ${{ runner.temp }}/nacos-tck
+        key: ${{ steps.keys.outputs.program }}
+    - uses: actions/cache/restore@v4
+      if: steps.keys.outputs.baseline
+      with:
+        path: ${{ runner.temp }}/${{ steps.keys.outputs.baseline }}
+        key: ${{ steps.keys.outputs.baseline }}
     - id: test
       shell: bash
       env:
         COMMAND: ${{ inputs.command }}
         TARGET: ${{ inputs.target }}
         PROCESS: ${{ inputs.process }}
+        INPUT_DIST: ${{ inputs.dist }} # the server inherits these variables, and the job may have set DIST for it
+        INPUT_EXPECTATIONS: ${{ inputs.expectations }}
+        BASELINE_CACHE: ${{ steps.keys.outputs.baseline }}
         ADAPTER: ${{ inputs.adapter }}
         FLAGS: ${{ inputs.flags }}
         RESULTS: ${{ inputs.results }}
@@ -75,14 +123,33 @@ runs:
         refuse() { echo "::error::$1"; exit 64; }
         case ${COMMAND:=conformance} in conformance | bench | chaos | client) ;; *) refuse "command: expected conformance, bench, chaos or client" ;; esac
         case ${INCONCLUSIVE:=fail} in fail | warn) ;; *) refuse "inconclusive: expected fail or warn" ;; esac
-        if [ -n "$BASE" ] && [ "$COMMAND" != bench ]; then refuse "base needs command: bench"; fi
+        if [ -n "$BASE" ] && [ "$COMMAND" != bench ] && [ "$COMMAND" != conformance ]; then refuse "base needs command: bench or conformance"; fi
+        if [ -n "$BASELINE_CACHE" ] && { [ -z "$BASE" ] || [ "$COMMAND" != conformance ]; }; then refuse "base-key needs base and command: conformance"; fi
+        if [ -n "$BASELINE_CACHE" ] && [ -n "$BASELINE" ]; then refuse "expected base-key or baseline, found both"; fi
+        if [ -n "$INPUT_EXPECTATIONS" ] && [ "$COMMAND" = bench ]; then refuse "expectations needs command: conformance, chaos or client"; fi
+        if [ -n "$INPUT_DIST" ] && [ -n "$TARGET$PROCESS" ]; then refuse "expected one of dist, target and process, found several"; fi
         if [ -n "$BASELINE" ] && [ "$COMMAND" = client ]; then refuse "baseline needs command: conformance, bench or chaos"; fi
         if [ -n "$ADAPTER" ] && [ "$COMMAND" != client ]; then refuse "adapter needs command: client"; fi
-        if [ -n "$TARGET$PROCESS" ] && [ "$COMMAND" = client ]; then refuse "command client has its own servers: remove target and process"; fi
-        if [ -n "$BASE" ] && [ -n "$BASELINE" ]; then refuse "expected base or baseline, found both"; fi
+        if [ -n "$TARGET$PROCESS$INPUT_DIST" ] && [ "$COMMAND" = client ]; then refuse "command client has its own servers: remove target, process and dist"; fi
+        if [ -n "$BASE" ] && [ -n "$BASELINE" ] && [ "$COMMAND" = bench ]; then refuse "expected base or baseline, found both"; fi
+
+        # find_archive replaces a pattern in the named variable by its file. A start command stays as it is.
+        find_archive() {
+          local pattern=${!1} found
+          case $pattern in *'{port}'*) return 0 ;; *\**.zip | *\**.tar.gz) ;; *) return 0 ;; esac
+
+          found=$(compgen -G "$pattern") || refuse "expected an archive at $pattern, found none: build it first"
+          if [[ $found == *$'\n'* ]]; then refuse "expected one archive at $pattern, found ${found//$'\n'/, }"; fi
+          printf -v "$1" %s "$found"
+        }
+        find_archive INPUT_DIST
+        find_archive BASE
+
+        cached=$RUNNER_TEMP/$BASELINE_CACHE/baseline.json.gz
+        if [ -n "$BASELINE_CACHE" ] && [ -f "$cached" ]; then BASELINE=$cached; fi
 
         # Only quotes and white space are special in the flags: nothing is run, and a path of Windows keeps its backslashes.
-        flags=()
+        flags=(${INPUT_EXPECTATIONS:+--expectations "$INPUT_EXPECTATIONS"})
         word= quote= in_word=
         while IFS= read -r -d '' -n 1 character; do
           case $quote$character in
@@ -95,18 +162,22 @@ runs:
           esac
         done <<< "$FLAGS"
         if [ -n "$quote" ]; then refuse "flags: expected a closing $quote"; fi
-        server=(${TARGET:+--target "$TARGET" --wait 2m} ${PROCESS:+--process "$PROCESS"})
+        server=(${TARGET:+--target "$TARGET" --wait 2m} ${PROCESS:+--process "$PROCESS"} ${INPUT_DIST:+--dist "$INPUT_DIST"})
+
+        # A baseline that an earlier run has left must not get into the cache under the key of this base.
+        made=$RESULTS/base/baseline.json.gz
+        if [ -n "$BASELINE_CACHE" ] && [ -e "$made" ]; then refuse "results: expected a directory without an earlier run, found $made"; fi
 
         commands=$RANDOM$RANDOM$RANDOM
         echo "::stop-commands::$commands" # what a server answers must not be run as a command
         code=0
         notice=
         if [ "$COMMAND" = conformance ] || [ "$COMMAND" = chaos ]; then
-          tck "$COMMAND" "${server[@]}" ${BASELINE:+--baseline "$BASELINE"} --out "$RESULTS" "${flags[@]}" || code=$?
+          tck "$COMMAND" "${server[@]}" ${BASE:+--base "$BASE"} ${BASELINE:+--baseline "$BASELINE"} --out "$RESULTS" "${flags[@]}" || code=$?
         elif [ "$COMMAND" = client ]; then
           tck client ${ADAPTER:+--adapter "$ADAPTER"} --out "$RESULTS" "${flags[@]}" || code=$?
         elif [ -n "$BASE" ]; then
-          tck bench pair "$SCENARIO" --a "$BASE" --b "${PROCESS:-$TARGET}" ${TARGET:+--wait 2m} ${MAX:+--max "$MAX"} \
+          tck bench pair "$SCENARIO" --a "$BASE" --b "${PROCESS:-$TARGET}$INPUT_DIST" ${TARGET:+--wait 2m} ${MAX:+--max "$MAX"} \
             --out "$RESULTS" "${flags[@]}" || code=$?
         else
           tck bench run "$SCENARIO" "${server[@]}" --out "$RESULTS" "${flags[@]}" || code=$?
@@ -128,6 +199,13 @@ runs:
         fi
         echo "::$commands::"
 
+        # nacos-tck writes this file only if the run on the base was complete and usable.
+        if [ -n "$BASELINE_CACHE" ] && [ -f "$made" ]; then
+          mkdir -p "${cached%/*}"
+          cp "$made" "$cached"
+          echo "has-new-baseline=true" >> "$GITHUB_OUTPUT"
+        fi
+
         if [ -n "$notice" ]; then echo "::notice::$notice"; fi
         if [ -f "$RESULTS/annotations.txt" ]; then cat "$RESULTS/annotations.txt"; fi
         if [ -f "$RESULTS/summary.md" ]; then cat "$RESULTS/summary.md" >> "$GITHUB_STEP_SUMMARY"; fi
@@ -137,6 +215,11 @@ runs:
           code=0
         fi
         exit "$code"
+    - uses: actions/cache/save@v4
+      if: always() && steps.test.outputs.has-new-baseline == 'true'
+      with:
+        path: ${{ runner.temp }}/${{ steps.keys.outputs.baseline }}
+        key: ${{ steps.keys.outputs.baseline }}
     - uses: actions/upload-artifact@v7
       if: always()
       with:

@@ -1,6 +1,7 @@
 package docs
 
 import (
+	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -22,6 +23,7 @@ code=EXIT_${2//-/}
 mkdir -p "$RESULTS"
 echo "{\"value\": \"${VERDICT:-valid}\"}" > "$RESULTS/result.json"
 (cd "$RESULTS"; touch latency.hlog; echo "### $1 $2" > summary.md; echo '::error::a' > annotations.txt)
+if [ -n "$BASE_ANSWERS" ]; then mkdir "$RESULTS/base"; echo "$BASE_ANSWERS" > "$RESULTS/base/baseline.json.gz"; fi
 exit "${!code:-0}"
 `
 
@@ -62,6 +64,34 @@ func (j *job) read(path string) string {
 
 func (j *job) file(name string) string { return j.read(filepath.Join(j.directory, name)) }
 
+// output returns the last value that a step has given an output.
+func (j *job) output(name string) (value string) {
+	for line := range strings.Lines(j.file("output")) {
+		if rest, found := strings.CutPrefix(line, name+"="); found {
+			value = strings.TrimSpace(rest)
+		}
+	}
+	return value
+}
+
+func (j *job) write(name, text string) {
+	path := filepath.Join(j.directory, name)
+	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text), 0o600)); err != nil {
+		j.t.Fatal(err)
+	}
+}
+
+// keys begins a use of the action with a source of nacos-tck, and returns the keys of its caches.
+func (j *job) keys(source string, inputs map[string]any) (program, baseline string) {
+	j.write("action/cmd/main.go", source)
+	j.write("output", "")
+
+	if code, out := j.run("keys", inputs, "GITHUB_ACTION_PATH="+filepath.Join(j.directory, "action")); code != 0 {
+		j.t.Fatal(out)
+	}
+	return j.output("program"), j.output("baseline")
+}
+
 // run runs the step with an id, and returns its exit code and output.
 func (j *job) run(id string, inputs map[string]any, env ...string) (int, string) {
 	j.t.Helper()
@@ -76,6 +106,9 @@ func (j *job) run(id string, inputs map[string]any, env ...string) (int, string)
 		value, given := inputs[name].(string)
 		if !given {
 			value = j.action.Inputs[name].Default
+		}
+		if output, isOutput := strings.CutPrefix(name, "${{ steps.keys.outputs."); isOutput {
+			value = j.output(output)
 		}
 		env = append(env, variable+"="+value)
 	}
@@ -129,7 +162,7 @@ func TestActionShowsTheResults(t *testing.T) {
 		t.Errorf("expected the summary of the job, found %q", summary)
 	}
 	j.expect(map[string]any{"command": "doctor"}, "", 64, "expected conformance, bench, chaos or client")
-	j.expect(map[string]any{"base": "./old"}, "", 64, "needs command: bench")
+	j.expect(map[string]any{"command": "chaos", "base": "./old"}, "", 64, "needs command: bench")
 }
 
 func TestActionRunsChaos(t *testing.T) {
@@ -142,12 +175,79 @@ func TestActionRunsChaos(t *testing.T) {
 
 func TestActionNeverMakesARunItsOwnBaselineOfConformance(t *testing.T) {
 	j := newJob(t)
-	inputs := j.recipe("baseline")
+	inputs := map[string]any{"process": "head/my-server --port {port}", "baseline": "base-results"}
 	j.expect(inputs, "", 0, "ran conformance|--process|head/my-server --port {port}|--baseline|base-results|--out|nacos-tck-results\n")
 	j.expect(inputs, "EXIT_process=64", 64)
 	if kept := j.file("base-results/result.json"); kept != "" {
 		t.Errorf("expected no new baseline, found %s", kept)
 	}
+}
+
+func TestActionCachesOnlyACompleteBaselineOfTheBase(t *testing.T) {
+	const builds = "ran conformance|--process|head/my-server --port {port} --data {data}|--base|base/my-server --port {port} --data {data}|"
+	j := newJob(t)
+	inputs := j.recipe("base-key")
+	_, key := j.keys("source", inputs)
+	cached := filepath.Join(j.directory, key, "baseline.json.gz")
+
+	// The uses share the cache, so their order matters.
+	for _, use := range []struct {
+		results, env, flags, saves string
+		code                       int
+	}{
+		{results: "incomplete", env: "EXIT_process=2", code: 2},
+		{results: "changed", env: "EXIT_process=1 BASE_ANSWERS=old", code: 1, saves: "true"},
+		{results: "repaired", flags: "--baseline|" + cached + "|"},
+	} {
+		inputs["results"] = use.results
+		j.keys("source", inputs)
+		j.expect(inputs, use.env, use.code, builds+use.flags+"--out|"+use.results+"|--expectations|head/accepted.yaml\n")
+
+		if saves := j.output("has-new-baseline"); saves != use.saves {
+			t.Errorf("%s: expected has-new-baseline=%s, found %q", use.results, use.saves, saves)
+		}
+	}
+	if found := j.read(cached); found != "old\n" {
+		t.Errorf("expected the answers of the base in the cache, found %q", found)
+	}
+
+	inputs["results"] = "changed"
+	j.expect(inputs, "", 64, "without an earlier run")
+}
+
+func TestActionKeysItsCachesByWhatTheyDependOn(t *testing.T) {
+	j := newJob(t)
+	program, baseline := j.keys("source", j.recipe("base-key"))
+
+	for input, matters := range map[string]bool{"base": true, "base-key": true, "flags": true, "process": false, "expectations": false} {
+		inputs := j.recipe("base-key")
+		inputs[input] = "other"
+
+		if p, b := newJob(t).keys("source", inputs); p != program || (b != baseline) != matters {
+			t.Errorf("another %s: expected the same program, and another baseline: %t, found %s and %s", input, matters, p, b)
+		}
+	}
+
+	if p, b := j.keys("later source", j.recipe("base-key")); p == program || b == baseline {
+		t.Errorf("expected other keys for another version of nacos-tck, found %s and %s", p, b)
+	}
+	if _, b := j.keys("source", map[string]any{"base": "./old {port}"}); b != "" {
+		t.Errorf("expected no cached baseline without base-key, found %s", b)
+	}
+}
+
+func TestActionFindsArchivesOfAnyVersion(t *testing.T) {
+	j := newJob(t)
+	inputs := map[string]any{"dist": "the head/nacos-*.zip", "base": "base/nacos-*.tar.gz"}
+	j.expect(inputs, "", 64, "found none")
+
+	j.write("the head/nacos-3.3.0.zip", "")
+	j.write("base/nacos-3.2.2.tar.gz", "")
+	j.expect(inputs, "", 0, "ran conformance|--dist|the head/nacos-3.3.0.zip|--base|base/nacos-3.2.2.tar.gz|")
+	j.expect(map[string]any{"base": "./start {port} *.zip"}, "", 0, "|--base|./start {port} *.zip|")
+
+	j.write("base/nacos-3.2.1.tar.gz", "")
+	j.expect(inputs, "", 64, "expected one archive", "3.2.1", "3.2.2")
 }
 
 func TestActionTestsAClient(t *testing.T) {
@@ -174,7 +274,7 @@ func TestActionWithBaseline(t *testing.T) {
 
 func TestActionWithBaseAndHead(t *testing.T) {
 	j := newJob(t)
-	inputs := j.recipe("base")
+	inputs := j.recipe("base", "command")
 	j.expect(inputs, "EXIT_pair=1", 1, "ran bench|pair|all|--a|base/my-server --port {port}|--b|head/my-server --port {port}|--out|")
 	j.expect(inputs, "EXIT_pair=2", 2)
 	inputs["inconclusive"] = "warn"
