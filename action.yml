@@ -150,14 +150,14 @@ runs:
 
         # Only quotes and white space are special in the flags: nothing is run, and a path of Windows keeps its backslashes.
         flags=(${INPUT_EXPECTATIONS:+--expectations "$INPUT_EXPECTATIONS"})
-        word= quote= in_word=
+        word='' quote='' in_word=''
         while IFS= read -r -d '' -n 1 character; do
           case $quote$character in
             \'\' | \"\") quote= ;;
             \' | \") quote=$character in_word=true ;;
             [[:space:]])
               if [ -n "$in_word" ]; then flags+=("$word"); fi
-              word= in_word= ;;
+              word='' in_word='' ;;
             *) word+=$character in_word=true ;;
           esac
         done <<< "$FLAGS"

@@ -45,19 +45,19 @@ func Check(variant, event string) suites.Check {
 		// Each field is a symptom, so that the excuse for one missing field hides no other field.
 		var symptoms []reports.Symptom
 		var lacked []string
-		for _, f := range fieldsOf(variant) {
-			if isPresent, _ := match.HaveResponse(event).Satisfying(f.String(), f.isIn).Match(h); !isPresent {
-				symptoms = append(symptoms, reports.Symptom{Code: match.WrongBody, Property: f.name})
-				lacked = append(lacked, f.String())
-			}
-		}
-		h.ReportSymptoms(symptoms)
-
 		request := match.HaveResponse(event)
 		for _, f := range fieldsOf(variant) {
-			request = request.Satisfying(match.List(lacked), f.isIn)
+			request = request.Satisfying(f.String(), f.isIn)
+
+			isPresent, _ := match.HaveResponse(event).Satisfying(f.String(), f.isIn).Match(h)
+			if !isPresent {
+				symptoms = append(symptoms, reports.Symptom{Code: match.WrongBody, Property: f.name})
+				lacked = append(lacked, f.name)
+			}
 		}
-		g.Expect(h).To(request)
+
+		h.ReportSymptoms(symptoms)
+		g.Expect(h).To(request, "no valid %s", match.List(lacked))
 	}).Of("connection").Over(suites.GRPC)
 }
 
