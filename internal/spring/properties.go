@@ -35,7 +35,7 @@ func (p Properties) Load(path string) error {
 
 // ParseProperties reads the text of a .properties file. The path is only for errors.
 func ParseProperties(path, text string) (Properties, error) {
-	text = strings.ReplaceAll(text, "\r\n", "\n") // the library does not continue a line across CR LF
+	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text) // the library does not continue a line across CR LF
 	settings, err := (&properties.Loader{Encoding: properties.UTF8, DisableExpansion: true}).LoadBytes([]byte(text))
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)

@@ -28,6 +28,9 @@ type Setting struct {
 	IsSecret bool `yaml:"secret"`
 	IsVital  bool `yaml:"vital"`
 
+	IsSetByScript bool   `yaml:"script"`
+	ReadFrom      Reader `yaml:"from"`
+
 	Usual  Reading `yaml:",inline"`
 	Except []Reading
 	// ImageDefaults has ranges that do not overlap.
@@ -47,6 +50,16 @@ type Reading struct {
 	Needs          string
 	Invalid        Effect
 }
+
+// Reader says from which sources Nacos takes a setting.
+type Reader string
+
+// The readers. An option is -D on Java's command line.
+const (
+	ReadBySpring             Reader = ""
+	ReadFromOption           Reader = "option"
+	ReadFromOptionOrVariable Reader = "option or variable"
+)
 
 // Effect is the server's reaction to an invalid value.
 type Effect string
@@ -81,12 +94,8 @@ const ImagesWithCustomProperties Releases = "..1.4.4 2.0.0..2.1.0"
 // CustomProperties is the file that the old examples for Compose mount.
 const CustomProperties = "init.d/custom.properties"
 
-// ScriptVariables become properties of Java in the start script of the images. Most other variables only fill placeholders.
-var ScriptVariables = map[string]string{
-	"NACOS_AUTH_ENABLE":         "nacos.core.auth.enabled",
-	"NACOS_AUTH_ADMIN_ENABLE":   "nacos.core.auth.admin.enabled",
-	"NACOS_AUTH_CONSOLE_ENABLE": "nacos.core.auth.console.enabled",
-}
+// UsualVersion stands in for a release that is not known.
+const UsualVersion = "2.5.1"
 
 // KnownSettings names the releases from whose code the table has its facts. Other releases count as the nearest of them.
 const KnownSettings = "1.4.1–2.5.1 and 3.0.0–3.2.2"
@@ -141,6 +150,21 @@ func (s Setting) InImage(version string) (r Reading, isRead bool) {
 	}
 
 	return r, isRead
+}
+
+// HasImageDefault reports whether the properties in the image of a version override the default of the code.
+func (s Setting) HasImageDefault(version string) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Keys(s.ImageDefaults)), func(r Releases) bool { return r.Contain(version) })
+}
+
+// VariableIn returns a variable that sets the setting in the image of a version, or "".
+func (s Setting) VariableIn(version string) string {
+	for _, name := range s.Variables {
+		if s.Images[name].Contain(version) {
+			return name
+		}
+	}
+	return ""
 }
 
 // FindSetting returns the setting of a property, or of a variable of any image.

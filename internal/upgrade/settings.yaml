@@ -12,6 +12,8 @@
 #   needs         a property that must be true, or the setting is not read
 #   except        other facts for some releases; a later entry overrides an earlier entry
 #   variables     the variables of the images that set it, with their releases
+#   script        the start script of the images makes an option of Java of its variable. Other variables only fill placeholders.
+#   from          Nacos reads it only as an "option" of Java, or as an "option or variable"; from all sources of Spring by default
 #   local         a trial may get it: it names no database, member, address, port, path or login system, and opens no connection or port
 #   secret        its value is never shown
 #   vital         a deployment breaks if its value is lost
@@ -29,12 +31,13 @@
   takes: boolean
   default: false
   except: [{in: ..2.0.2, takes: yes or other}, {in: 3.2.0.., default: true}]
-  image: {all: "false"}
+  image: {3.0.0..: "false"}
+  script: true
   variables: {NACOS_AUTH_ENABLE: all}
 - {name: nacos.core.auth.admin.enabled, local: true, in: 3.0.0.., takes: Boolean, default: true, invalid: fails later,
-  variables: {NACOS_AUTH_ADMIN_ENABLE: 3.0.1..}}
+  script: true, variables: {NACOS_AUTH_ADMIN_ENABLE: 3.0.1..}}
 - {name: nacos.core.auth.console.enabled, local: true, in: 3.0.0.., takes: boolean, default: true,
-  variables: {NACOS_AUTH_CONSOLE_ENABLE: 3.0.1..}}
+  script: true, variables: {NACOS_AUTH_CONSOLE_ENABLE: 3.0.1..}}
 - name: nacos.core.auth.system.type
   vital: true
   default: nacos
@@ -47,9 +50,9 @@
 - {name: nacos.core.auth.enable.userAgentAuthWhite, local: true, in: ..2.5, takes: boolean, default: false, instead: the server identity,
   except: [{in: 1.4.1, default: true}], image: {all: "false"}, variables: {NACOS_AUTH_USER_AGENT_AUTH_WHITE_ENABLE: ..2.5}}
 - {name: nacos.core.auth.server.identity.key, local: true, secret: true, vital: true, if: [authentication],
-  except: [{in: 1.4.2..1.4.4 2.0.0..2.2.0, default: serverIdentity}], variables: {NACOS_AUTH_IDENTITY_KEY: all}}
+  except: [{in: 1.4.2..1.4.4 2.0.0..2.2.0, default: serverIdentity}], image: {1.4.1: serverIdentity}, variables: {NACOS_AUTH_IDENTITY_KEY: all}}
 - {name: nacos.core.auth.server.identity.value, local: true, secret: true, vital: true, if: [authentication],
-  except: [{in: 1.4.2..1.4.4 2.0.0..2.2.0, default: security}], variables: {NACOS_AUTH_IDENTITY_VALUE: all}}
+  except: [{in: 1.4.2..1.4.4 2.0.0..2.2.0, default: security}], image: {1.4.1: security}, variables: {NACOS_AUTH_IDENTITY_VALUE: all}}
 - name: nacos.core.auth.default.token.secret.key
   <<: &token-secret {local: true, secret: true, vital: true, topic: token secret, takes: Base64, if: [authentication]}
   in: ..2.0.4
@@ -137,7 +140,7 @@
 - {name: spring.sql.init.platform, in: 2.2.0.., takes: database, vital: true, variables: {SPRING_DATASOURCE_PLATFORM: 2.2.0..},
   renamed: {since: 3.3.0, to: nacos.plugin.datasource-dialect.type, old: read}}
 - {name: nacos.plugin.datasource-dialect.type, in: 3.3.., takes: database, vital: true}
-- {name: db.num, takes: int, vital: true, if: [external database], variables: {MYSQL_DATABASE_NUM: all}}
+- {name: db.num, takes: int, vital: true, if: [external database], image: {all: "1"}, variables: {MYSQL_DATABASE_NUM: all}}
 - {name: db.url*, vital: true, secret: true,
   variables: {MYSQL_SERVICE_HOST: all, MYSQL_SERVICE_PORT: all, MYSQL_SERVICE_DB_NAME: all, MYSQL_SERVICE_DB_PARAM: all}}
 - {name: db.user*, vital: true, variables: {MYSQL_SERVICE_USER: all}}
@@ -163,14 +166,15 @@
 - {name: server.contextPath, in: none}
 - {name: nacos.server.main.port, in: 3.0.0.., takes: Integer, default: 8848, variables: {NACOS_APPLICATION_PORT: 3.0.0..}}
 - {name: nacos.server.contextPath, in: 3.0.0.., takes: context path, default: /nacos, variables: {SERVER_SERVLET_CONTEXTPATH: 3.0.0..}}
-- {name: nacos.deployment.type, in: 3.0.0.., default: merged, variables: {NACOS_DEPLOYMENT_TYPE: 3.0.0..}}
+- {name: nacos.deployment.type, in: 3.0.0.., default: merged, script: true, variables: {NACOS_DEPLOYMENT_TYPE: 3.0.0..}}
 - {name: server.error.include-message, local: true, in: 1.4.4..1.4.8 2.1.1.., takes: enum, default: ALWAYS,
   values: [NEVER, ALWAYS, ON_PARAM], except: [{in: 1.4.4, default: NEVER}, {in: 2.1.1, default: ON_PARAM}]}
 - {name: server.servlet.encoding.enabled, local: true, in: 1.4.4..1.4.8 2.1.1.., takes: true or other, default: true}
 - {name: server.servlet.encoding.force, local: true, in: 1.4.4..1.4.8 2.1.1.., takes: boolean, default: false,
   except: [{in: 3.2.1.., default: true}]}
 - {name: server.servlet.encoding.charset, local: true, in: 1.4.4..1.4.8 2.1.1.., default: UTF-8}
-- {name: server.tomcat.basedir, topic: basedir, except: [{in: 1.4.4..1.4.8 2.1.1.., takes: not empty, default: "file:."}]}
+- {name: server.tomcat.basedir, topic: basedir, except: [{in: 1.4.4..1.4.8 2.1.1.., takes: not empty, default: "file:."}],
+  image: {..1.4.3 2.0.0..2.1.0: ""}}
 - {name: server.tomcat.uri-encoding, local: true, default: UTF-8}
 - {name: server.tomcat.mbeanregistry.enabled, in: 1.4.4..1.4.8 2.1.1.., takes: boolean, default: false}
 - {name: server.tomcat.accesslog.enabled, local: true, takes: boolean, default: true, image: {..2.5: "false"},
@@ -202,6 +206,8 @@
 - {name: nacos.core.api.compatibility.console.enabled, local: true, in: 3.0, takes: Boolean, default: false, invalid: ignored,
   instead: nacos-api-legacy-adapter}
 - {name: nacos.core.param.check.enabled, local: true, in: 2.3.0.., takes: Boolean, default: true, invalid: ignored}
+- {name: nacos.naming.service.metadata.length, local: true, in: 2.4.1.., from: option or variable, takes: digits, default: 1024,
+  invalid: fails later, variables: {NACOS_NAMING_SERVICE_METADATA_LENGTH: 2.4.1..}}
 - {name: nacos.core.namespace.validation.enabled, local: true, in: 3.1.0.., takes: Boolean, default: false, invalid: ignored}
 
 # gRPC
@@ -216,12 +222,14 @@
 - {name: nacos.remote.server.grpc.maxinbound.message.size, local: true, in: 2.2.1.., takes: Integer, default: 10485760, invalid: fails later}
 
 # Addresses and members
+- {name: nacos.standalone, from: option, takes: true or other, default: false}
+- {name: embeddedStorage, from: option, takes: true or other, default: false}
 - {name: nacos.inetutils.ip-address, vital: true}
 - {name: nacos.inetutils.prefer-hostname-over-ip, takes: true or other, default: false, vital: true}
-- {name: nacos.inetutils.use-only-site-local-interfaces, takes: true or other, default: false, variables: {USE_ONLY_SITE_INTERFACES: all}}
-- {name: nacos.inetutils.preferred-networks*, variables: {PREFERRED_NETWORKS: all}}
-- {name: nacos.inetutils.ignored-interfaces*, variables: {IGNORED_INTERFACES: all}}
-- {name: nacos.member.list, vital: true, variables: {MEMBER_LIST: 2.5.0..}}
+- {name: nacos.inetutils.use-only-site-local-interfaces, takes: true or other, default: false, script: true, variables: {USE_ONLY_SITE_INTERFACES: all}}
+- {name: nacos.inetutils.preferred-networks*, script: true, variables: {PREFERRED_NETWORKS: all}}
+- {name: nacos.inetutils.ignored-interfaces*, script: true, variables: {IGNORED_INTERFACES: all}}
+- {name: nacos.member.list, vital: true, script: true, variables: {MEMBER_LIST: 2.5.0..}}
 - {name: nacos.core.member.lookup.type, vital: true}
 - {name: nacos.core.member.meta.site}
 - {name: nacos.core.member.meta.adweight}

@@ -1,0 +1,251 @@
+package deployment
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/compose-spec/compose-go/v2/interpolation"
+	"github.com/compose-spec/compose-go/v2/loader"
+	"github.com/compose-spec/compose-go/v2/template"
+	"github.com/compose-spec/compose-go/v2/tree"
+	"github.com/compose-spec/compose-go/v2/types"
+
+	"github.com/nacos-tck/nacos-tck/internal/spring"
+)
+
+// composeNames are the files that Compose looks for, in its order.
+var composeNames = []string{"compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"}
+
+// project is the part of a loaded Compose file that concerns Nacos. The library's own type would refuse a value that is not known.
+type project struct {
+	Services         map[string]service
+	Configs, Secrets map[string]struct{ File, Content string }
+
+	file, dir string
+	variables map[string]string
+}
+
+type service struct {
+	Image       string
+	Build       *build
+	Profiles    []string
+	Environment any
+	Entrypoint  any
+	NetworkMode string `json:"network_mode"`
+	EnvFiles    []struct {
+		Path     string
+		Required any
+	} `json:"env_file"`
+	Ports                     []struct{ Target, Published, Protocol any }
+	Volumes, Configs, Secrets []struct{ Type, Source, Target string }
+}
+
+// readCompose reads a file with its .env, and with the override file that Compose adds to a file of a usual name.
+func readCompose(path, text string) ([]*Node, error) {
+	dir, err := filepath.Abs(filepath.Dir(path))
+	if err != nil {
+		return nil, err
+	}
+
+	p := project{file: filepath.Base(path), dir: dir, variables: map[string]string{"PWD": dir}}
+	dotEnv, _ := readText(filepath.Join(dir, ".env"), spring.MaxFile) // without the file, its variables are unknown
+	maps.Copy(p.variables, parseVariables(dotEnv, p.variables))
+
+	files := []types.ConfigFile{{Filename: filepath.Join(dir, p.file), Content: []byte(text)}}
+	for _, name := range composeNames {
+		override := filepath.Join(dir, strings.Replace(name, ".", ".override.", 1))
+		if more, err := readText(override, maxDefinition); err == nil && slices.Contains(composeNames, p.file) {
+			files = append(files, types.ConfigFile{Filename: override, Content: []byte(more)})
+			break
+		}
+	}
+
+	if err := p.load(files); err != nil {
+		return nil, syntaxError(path, "a Compose file", "docker compose config explains it", err)
+	}
+
+	var active, inactive []*Node
+	chosen := strings.Split(p.variables["COMPOSE_PROFILES"], ",")
+	for _, name := range slices.Sorted(maps.Keys(p.Services)) {
+		profiles := p.Services[name].Profiles
+		if len(profiles) == 0 || slices.ContainsFunc(profiles, func(each string) bool { return slices.Contains(chosen, each) }) {
+			active = append(active, p.container(name))
+		} else {
+			inactive = append(inactive, p.container(name))
+		}
+	}
+
+	if servers := serversAmong(active); len(servers) > 0 {
+		return servers, nil
+	}
+	return serversAmong(inactive), nil
+}
+
+// ReadService reads a service in the output of "compose config".
+func ReadService(config, name string) (*Node, error) {
+	p := project{variables: map[string]string{}}
+	err := p.load([]types.ConfigFile{{Filename: "config", Content: []byte(config)}})
+
+	if _, isDefined := p.Services[name]; err != nil || !isDefined {
+		return nil, fmt.Errorf("expected the service %q in the output of compose config, found none", name)
+	}
+	return p.container(name), nil
+}
+
+// load merges the files with what they include and extend. It has no loader for remote files.
+func (p *project) load(files []types.ConfigFile) (err error) {
+	// The validation would refuse unknown values and the keys of other versions. Without it, the library panics for some wrong types.
+	defer func() {
+		if recover() != nil {
+			err = errors.New("a value has a wrong type")
+		}
+	}()
+
+	details := types.ConfigDetails{WorkingDir: p.dir, ConfigFiles: files, Environment: p.variables}
+	model, err := loader.LoadModelWithContext(context.Background(), details, func(o *loader.Options) {
+		o.SetProjectName("nacos", true)
+		o.SkipValidation = true
+		o.SkipNormalization = true
+		o.Interpolate.Substitute = func(text string, lookup template.Mapping) (string, error) { return substitute(text, lookup), nil }
+		o.Interpolate.TypeCastMapping = map[tree.Path]interpolation.Cast{
+			tree.NewPath("services", tree.PathMatchAll, "ports", tree.PathMatchList): castPort,
+		}
+	})
+	if err != nil {
+		return err
+	}
+
+	encoded, err := json.Marshal(model)
+	if err != nil {
+		return err
+	}
+	return json.Unmarshal(encoded, p)
+}
+
+// castPort keeps the known numbers of a port that the library cannot parse.
+func castPort(text string) (any, error) {
+	if _, err := types.ParsePortConfig(text); err == nil {
+		return text, nil
+	}
+
+	parts := strings.Split(":"+strings.TrimSuffix(text, "/tcp"), ":")
+	return map[string]any{"target": numberOf(parts[len(parts)-1]), "published": parts[len(parts)-2]}, nil
+}
+
+// numberOf returns 0 for no number.
+func numberOf(value any) int {
+	number, _ := strconv.Atoi(textOf(value))
+	return number
+}
+
+// textOf writes a scalar of JSON, or a list as words.
+func textOf(value any) string {
+	switch v := value.(type) {
+	case nil:
+		return ""
+	case float64:
+		return strconv.FormatFloat(v, 'f', -1, 64)
+	case []any:
+		return strings.TrimSpace(fmt.Sprintln(v...))
+	}
+	return fmt.Sprint(value)
+}
+
+// valuesOf reads a mapping, or a list of NAME=VALUE. A name without a value passes on a variable of the project or the shell.
+func (p *project) valuesOf(listOrMapping any) map[string]string {
+	values := map[string]string{}
+	set := func(name, text string, hasValue bool) {
+		if !hasValue {
+			text = cmp.Or(p.variables[name], unknownVariable(name))
+		}
+		values[printable(name)] = text
+	}
+
+	switch entries := listOrMapping.(type) {
+	case map[string]any:
+		for name, value := range entries {
+			set(name, textOf(value), value != nil)
+		}
+	case []any:
+		for _, entry := range entries {
+			set(strings.Cut(textOf(entry), "="))
+		}
+	}
+	return values
+}
+
+// relative returns a path as the Compose file may have written it.
+func (p *project) relative(path string) string {
+	if short, err := filepath.Rel(p.dir, path); err == nil && strings.Count(short, "..") < 2 {
+		path = short
+	}
+	return printable(filepath.ToSlash(path))
+}
+
+func (p *project) container(name string) *Node {
+	s := p.Services[name]
+	n := newContainer(name, s.Image)
+	if s.Build != nil {
+		p.readDockerfile(n, *s.Build)
+	}
+
+	for _, file := range s.EnvFiles {
+		text, err := readText(file.Path, spring.MaxFile)
+		values := parseVariables(text, p.variables)
+		n.addVariables(p.relative(file.Path), values)
+
+		isLeftOut := errors.Is(err, os.ErrNotExist) && textOf(file.Required) == "false"
+		if (err != nil || values == nil) && !isLeftOut {
+			n.moreVariables = append(n.moreVariables, "the file "+p.relative(file.Path))
+		}
+	}
+
+	n.addVariables(p.file, p.valuesOf(s.Environment))
+	n.runCommand(textOf(s.Entrypoint)) // the script ignores its arguments, so "command" alone has no effect
+	n.mount(p.volumes(s))
+
+	published := Exposure{Name: "the service " + name, Ports: map[int][]int{}}
+	for _, port := range s.Ports {
+		if inner := numberOf(port.Target); port.Protocol != "udp" {
+			published.Ports[inner] = append(published.Ports[inner], numberOf(port.Published))
+		}
+	}
+	if s.NetworkMode != "host" {
+		n.Exposures = []Exposure{published}
+	}
+	return n
+}
+
+func (p *project) volumes(s service) (all []volume) {
+	for _, each := range s.Volumes {
+		v := volume{source: "the volume " + printable(cmp.Or(each.Source, each.Target)), target: each.Target, isLasting: each.Type != "tmpfs"}
+		if filepath.IsAbs(each.Source) {
+			v.source = "the mount of " + p.relative(each.Source)
+			v.hostPath = each.Source
+		}
+		all = append(all, v)
+	}
+
+	for i, each := range slices.Concat(s.Configs, s.Secrets) {
+		definition := p.Configs[each.Source]
+		if i >= len(s.Configs) {
+			definition = p.Secrets[each.Source]
+		}
+
+		v := volume{source: "the mount of " + printable(each.Source), target: each.Target, hostPath: definition.File}
+		if definition.Content != "" {
+			v.files = map[string]string{"": definition.Content}
+		}
+		all = append(all, v)
+	}
+	return all
+}

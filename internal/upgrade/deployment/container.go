@@ -1,0 +1,225 @@
+package deployment
+
+import (
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/spring"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+)
+
+const (
+	imageHome   = "/home/nacos"
+	imageScript = "bin/docker-startup.sh"
+)
+
+func newContainer(name, image string) *Node {
+	n := NewNode()
+	n.Name = name
+	n.Image = image
+	n.IsContainer = true
+	n.LosesData = true
+	return n
+}
+
+var (
+	// officialImage also matches the copies in other registries.
+	officialImage = regexp.MustCompile(`(?i)(^|[/_.-])nacos[-_](server|registry)[^/]*$|(^|/)nacos([:@][^/]*)?$`)
+	// otherProgram matches the images that share variables or a name with a server.
+	otherProgram = regexp.MustCompile(`(?i)(^|/)(mysql|mariadb|postgres|nginx|busybox|r-?nacos|nacos-mysql[\w-]*)([:@][^/]*)?$`)
+)
+
+// serversAmong returns the containers with an official image, or else the containers that have the signs of a server.
+func serversAmong(containers []*Node) (servers []*Node) {
+	for _, n := range containers {
+		if officialImage.MatchString(marker.ReplaceAllString(n.Image, "/")) || officialImage.MatchString(n.Image) {
+			servers = append(servers, n)
+		}
+	}
+	if len(servers) > 0 {
+		return servers
+	}
+
+	for _, n := range containers {
+		if !n.looksLikeServer() {
+			continue
+		}
+
+		// Variables of the official script show that the image has that script.
+		if n.Variables["MODE"].Text+n.Variables["NACOS_SERVERS"].Text == "" {
+			n.moreVariables = append(n.moreVariables, "the image of "+n.Name)
+		}
+		servers = append(servers, n)
+	}
+	return servers
+}
+
+func (n *Node) looksLikeServer() bool {
+	isNamed := strings.Contains(strings.ToLower(n.Name+n.Image), "nacos")
+	hasMode := n.Variables["MODE"].Text+n.Variables["NACOS_SERVERS"].Text != ""
+	hasPort := slices.ContainsFunc(n.Exposures, func(e Exposure) bool { return e.Ports[8848] != nil })
+
+	hasSigns := n.Variables["PREFER_HOST_MODE"].Text != "" || (isNamed && (hasMode || hasPort)) || (hasMode && hasPort)
+	return hasSigns && !otherProgram.MatchString(n.Image)
+}
+
+// volume is what a container mounts.
+type volume struct {
+	// source names the volume for readers.
+	source, target string
+	// hostPath is the source on this machine. Otherwise, files has the contents by their paths below the target, if they are known.
+	hostPath  string
+	files     map[string]string
+	isLasting bool
+}
+
+// below returns the path of a file of the server in the volume, which is empty if the volume is that file.
+func (v volume) below(name string) (rest string, isInside bool) {
+	rest, isInside = strings.CutPrefix(path.Join(imageHome, name)+"/", path.Clean(v.target)+"/")
+	return strings.TrimSuffix(rest, "/"), isInside
+}
+
+// names returns the files of settings that the volume is known to have.
+func (v volume) names() (names []string) {
+	add := func(rest string) {
+		if name := strings.TrimPrefix(path.Join(v.target, rest), imageHome+"/"); serverFile.MatchString(name) {
+			names = append(names, name)
+		}
+	}
+
+	add("")
+	for rest := range v.files {
+		add(rest)
+	}
+
+	for _, folder := range []string{"conf", "init.d"} {
+		if rest, isInside := v.below(folder); isInside && v.hostPath != "" {
+			entries, _ := os.ReadDir(filepath.Join(v.hostPath, rest)) // mount notices a missing folder
+			for _, entry := range entries {
+				add(path.Join(rest, entry.Name()))
+			}
+		}
+	}
+	return names
+}
+
+// mount applies the outer volumes first, because the inner volumes hide parts of them.
+func (n *Node) mount(volumes []volume) {
+	slices.SortStableFunc(volumes, func(a, b volume) int { return len(path.Clean(a.target)) - len(path.Clean(b.target)) })
+
+	for _, v := range volumes {
+		has := func(name string) bool {
+			_, isInside := v.below(name)
+			return isInside
+		}
+
+		maps.DeleteFunc(n.files, func(name string, _ layer) bool { return has(name) })
+		if has(MainFile) { // no server starts without this file, so it is somewhere
+			n.addUnknownFile(MainFile, v.source)
+		}
+		if has(upgrade.CustomProperties) && v.files == nil && !exists(v.hostPath) {
+			n.addUnknownFile(upgrade.CustomProperties, v.source)
+		}
+		n.copyFiles(v)
+
+		for _, folder := range serverFolders {
+			if rest, isInside := v.below(folder); isInside && v.hostPath != "" {
+				n.Folders[folder] = filepath.Join(v.hostPath, rest)
+			}
+		}
+		if has("data/derby-data") {
+			n.LosesData = !v.isLasting
+		}
+	}
+}
+
+// copyFiles adds the files of a volume, and hides no other files.
+func (n *Node) copyFiles(v volume) {
+	for _, name := range v.names() {
+		rest, _ := v.below(name)
+		if content, isKnown := v.files[rest]; isKnown {
+			_ = n.AddFile(name, content) // a wrong file becomes an unknown source
+		} else if v.hostPath != "" {
+			n.addHostFile(name, filepath.Join(v.hostPath, rest), v.source)
+		} else {
+			n.addUnknownFile(name, v.source)
+		}
+	}
+
+	if _, replacesScript := v.below(imageScript); replacesScript {
+		n.moreVariables = append(n.moreVariables, "the start script in "+v.source)
+	}
+}
+
+func (n *Node) addHostFile(name, hostPath, source string) {
+	text, err := readText(hostPath, spring.MaxFile)
+	if err != nil {
+		n.addUnknownFile(name, source)
+		return
+	}
+	_ = n.AddFile(name, text) // a wrong file becomes an unknown source
+}
+
+var (
+	onlyImageScript = regexp.MustCompile(`^(\S*sh\s+(-c\s+)?)?(exec\s+)?\S*docker-startup\.sh\s*$`)
+	shellAssignment = regexp.MustCompile(`(?:^|[\s;&])([A-Z][A-Z\d_]*)=`)
+)
+
+// runCommand records a command in place of the image's script. It is not interpreted, so what it can set becomes unknown.
+func (n *Node) runCommand(command string) {
+	if strings.TrimSpace(command) == "" || onlyImageScript.MatchString(command) {
+		return
+	}
+
+	source := "the command of " + n.Name
+	n.moreVariables = append(n.moreVariables, source)
+	n.addStartOptions(command)
+
+	for _, found := range shellAssignment.FindAllStringSubmatch(command, -1) {
+		n.Variables[found[1]] = Variable{Text: unknown(source)}
+	}
+}
+
+// Complete adds what the new image has to a container, and takes from the running container what its definition does not show.
+// It reports whether it needed the running container.
+func (n *Node) Complete(image, running *Node) (usesRunning bool) {
+	for name, l := range n.files {
+		if l.doubt == "" || l.properties != nil {
+			continue
+		}
+
+		usesRunning = true
+		delete(n.files, name)
+		for other, content := range running.files {
+			if path.Dir(other) == path.Dir(name) && n.files[other].properties == nil && (other == name || other != MainFile) {
+				n.files[other] = content
+			}
+		}
+	}
+
+	for name, v := range running.Variables {
+		own, isSet := n.Variables[name]
+		if isUnknown(own.Text) || (!isSet && len(n.moreVariables) > 0) {
+			n.Variables[name] = v
+			_, isSetting := upgrade.FindSetting(name)
+			usesRunning = usesRunning || isSetting
+		}
+	}
+
+	addMissing(n.files, image.files)
+	addMissing(n.Variables, image.Variables)
+	return usesRunning
+}
+
+func addMissing[V any](to, from map[string]V) {
+	for name, value := range from {
+		if _, isSet := to[name]; !isSet {
+			to[name] = value
+		}
+	}
+}

@@ -1,0 +1,189 @@
+package deployment
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/spring"
+)
+
+const (
+	expectedHome = "expected the directory of a Nacos server, or a Compose file, a Kubernetes manifest or a file of variables for it"
+	// maxDefinition limits a Compose file or a manifest.
+	maxDefinition = 8 * inputfile.MiB
+)
+
+// Read returns the servers of a folder, a Compose file, a Kubernetes manifest or a file of variables. There is at least one.
+func Read(path string) ([]*Node, error) {
+	info, err := os.Stat(path)
+	switch {
+	case err != nil:
+		return nil, fmt.Errorf("%s: %w", expectedHome, err)
+	case !info.IsDir():
+		return readFile(path)
+	}
+
+	var nodes []*Node
+	if !isDistribution(path) {
+		nodes, err = readDefinitions(path)
+	}
+	if len(nodes) > 0 {
+		return nodes, nil
+	}
+
+	// The folder may still have properties or variables. Its definitions are then listed as not read.
+	node, folderErr := ReadFolder(path)
+	switch {
+	case folderErr == nil:
+		return []*Node{node}, nil
+	case err != nil:
+		return nil, err
+	}
+	return nil, folderErr
+}
+
+func exists(parts ...string) bool {
+	_, err := os.Stat(filepath.Join(parts...))
+	return err == nil
+}
+
+func isDistribution(dir string) bool {
+	return exists(dir, MainFile) && (exists(dir, startScript) || exists(dir, "target", "nacos-server.jar"))
+}
+
+// readText reads a file that another file names. It refuses a pipe or a device, which could block.
+func readText(path string, limit int64) (string, error) {
+	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
+		return "", fmt.Errorf("%s: expected a regular file", path)
+	}
+
+	content, err := inputfile.Read(path, limit)
+	if err != nil {
+		return "", err
+	}
+	return decode(path, string(content))
+}
+
+var (
+	composeText  = regexp.MustCompile(`(?m)^[\s{]*"?(services|include)"?\s*:`)
+	manifestText = regexp.MustCompile(`(?m)^\s*(- )?kind\s*:\s*["']?[A-Z]|"kind"\s*:`)
+	yamlName     = regexp.MustCompile(`(?i)\.(ya?ml|json)$`)
+)
+
+func isCompose(text string) bool {
+	return composeText.MatchString(text) && !manifestText.MatchString(text)
+}
+
+func readFile(path string) (nodes []*Node, err error) {
+	wrongFile := fmt.Errorf("%s, found the file %s: name the folder that contains conf; unpack an archive first", expectedHome, path)
+
+	content, err := inputfile.Read(path, maxDefinition)
+	if err != nil {
+		return nil, errors.Join(wrongFile, err)
+	}
+	text, err := decode(path, string(content))
+
+	switch {
+	case err != nil:
+		return nil, wrongFile
+	case isCompose(text):
+		nodes, err = readCompose(path, text)
+	case manifestText.MatchString(text):
+		nodes, err = readManifest(path, text)
+	case len(text) <= spring.MaxFile && filepath.Ext(path) != ".properties" && hasImageVariables(parseVariables(text, nil)):
+		n := NewNode()
+		n.IsContainer = true
+		n.addVariables(filepath.Base(path), parseVariables(text, nil))
+		return []*Node{n}, nil
+	default:
+		return nil, wrongFile
+	}
+
+	if err == nil && len(nodes) == 0 {
+		err = fmt.Errorf("%s: expected a container of Nacos, such as nacos/nacos-server, found none: %s", path, renderAdvice)
+	}
+	return nodes, err
+}
+
+const renderAdvice = "for a chart or an operator, name the output of helm template, or of kubectl get statefulset,configmap,service -o yaml"
+
+// readDefinitions takes the Compose file that Compose would take, or else the only deployment in the folder.
+func readDefinitions(dir string) ([]*Node, error) {
+	if at := slices.IndexFunc(composeNames, func(name string) bool { return exists(dir, name) }); at >= 0 {
+		if nodes, err := readFile(filepath.Join(dir, composeNames[at])); err == nil {
+			return nodes, nil
+		}
+	}
+	if exists(dir, "Chart.yaml") {
+		return nil, fmt.Errorf("expected a manifest in %s, found a chart: name the output of helm template", dir)
+	}
+
+	var candidates []string
+	var nodes []*Node
+	var failure error
+	var all objects
+
+	for _, name := range findSettingsFiles(os.DirFS(dir), ".") {
+		if !yamlName.MatchString(name) {
+			continue
+		}
+		path := filepath.Join(dir, name)
+		text, err := readText(path, maxDefinition)
+
+		var services []*Node
+		var parsed objects
+		if isCompose(text) {
+			services, err = readCompose(path, text)
+		} else if manifestText.MatchString(text) {
+			parsed, err = parseObjects(path, text)
+		}
+
+		if failure == nil && strings.Contains(text, "nacos") {
+			failure = err
+		}
+		if len(services)+len(parsed.nodes()) > 0 {
+			candidates = append(candidates, name)
+		}
+		nodes = append(nodes, services...)
+		all = append(all, parsed...)
+	}
+
+	pods := all.nodes()
+	switch {
+	case len(candidates) == 0:
+		return nil, failure
+	case len(candidates) > 1 && (len(nodes) > 0 || !isOneCluster(pods)):
+		return nil, fmt.Errorf("expected one deployment of Nacos in %s, found several: name one of %s", dir, plaintext.List(candidates, ", ", 10))
+	}
+	return append(nodes, pods...), nil
+}
+
+// isOneCluster reports whether workloads with different names list the same members.
+func isOneCluster(nodes []*Node) bool {
+	members := nodes[0].Variables["NACOS_SERVERS"].Text
+	return members != "" && !slices.ContainsFunc(nodes[1:], func(n *Node) bool {
+		return n.Name == nodes[0].Name || n.Variables["NACOS_SERVERS"].Text != members
+	})
+}
+
+var lineNumber = regexp.MustCompile(`(?:\bline\s|\bL|:)(\d{1,6})[:,.]`)
+
+// syntaxError keeps only the line of a parser's message, which can quote a secret.
+func syntaxError(path, expected, advice string, cause error) error {
+	if missing, isOfFile := errors.AsType[*fs.PathError](cause); isOfFile {
+		return fmt.Errorf("%s: expected the file %s: %w", path, printable(missing.Path), missing.Err)
+	}
+
+	if found := lineNumber.FindStringSubmatch(cause.Error()); found != nil {
+		path += ":" + found[1]
+	}
+	return fmt.Errorf("%s: expected %s, found a mistake: %s", path, expected, advice)
+}

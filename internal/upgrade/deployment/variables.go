@@ -1,0 +1,121 @@
+package deployment
+
+import (
+	"maps"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/compose-spec/compose-go/v2/dotenv"
+	"github.com/compose-spec/compose-go/v2/template"
+
+	"github.com/nacos-tck/nacos-tck/internal/spring"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+)
+
+var (
+	withDefault  = regexp.MustCompile(`\$\{(\w+):?[-+]`)
+	assignedName = regexp.MustCompile(`(?m)^\s*(?:export\s+)?([\w.-]+)[\t ]*[=:]`)
+)
+
+// orUnknown makes a variable unknown if no file defines it, because the user's shell may. It leaves out the names that some
+// patterns find in a text, for which the parser has another value.
+func orUnknown(lookup template.Mapping, text string, patterns ...*regexp.Regexp) func(string) (string, bool) {
+	hasOtherValue := map[string]bool{}
+	for _, pattern := range patterns {
+		for _, found := range pattern.FindAllStringSubmatch(text, -1) {
+			hasOtherValue[found[1]] = true
+		}
+	}
+
+	return func(name string) (string, bool) {
+		if value, isSet := lookup(name); isSet || hasOtherValue[name] {
+			return value, isSet
+		}
+		if name != strings.ToUpper(name) && !strings.Contains(text, "${"+name) { // perhaps the end of a password with a dollar sign
+			return unknown("a variable of your shell"), true
+		}
+		return unknownVariable(name), true
+	}
+}
+
+func lookupIn(values map[string]string) template.Mapping {
+	return func(name string) (string, bool) {
+		value, isSet := values[name]
+		return value, isSet
+	}
+}
+
+// substitute replaces variables as Compose does. A text that Compose refuses is unknown.
+func substitute(text string, lookup template.Mapping) string {
+	replaced, err := template.SubstituteWithOptions(text, orUnknown(lookup, text, withDefault), template.WithoutLogging)
+	if err != nil {
+		return unknown("a variable that Compose cannot replace")
+	}
+	return replaced
+}
+
+// parseVariables reads a file as Compose does, with the variables of the project. It returns nil for another syntax.
+func parseVariables(text string, project map[string]string) map[string]string {
+	values, err := dotenv.UnmarshalWithLookup(text+"\n", orUnknown(lookupIn(project), text, withDefault, assignedName))
+	if err != nil {
+		return nil
+	}
+
+	delete(values, "")
+	return values
+}
+
+func hasImageVariables(values map[string]string) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Keys(values)), func(name string) bool {
+		_, isKnown := upgrade.FindSetting(name)
+		return isKnown
+	})
+}
+
+// readLooseVariables returns nil unless a file has variables of Nacos.
+func readLooseVariables(path string) map[string]string {
+	if filepath.Ext(path) != ".env" {
+		return nil
+	}
+
+	text, _ := readText(path, spring.MaxFile) // the file is then listed as not read
+	if values := parseVariables(text, nil); hasImageVariables(values) {
+		return values
+	}
+	return nil
+}
+
+func (n *Node) addVariables(file string, values map[string]string) {
+	for name, text := range values {
+		n.Variables[name] = Variable{Text: text, File: file}
+	}
+}
+
+// exampleFile matches the files that projects keep for their users to copy.
+var exampleFile = regexp.MustCompile(`(?i)example|sample|template`)
+
+// addAlternatives adds files of which the server may get any. A variable is known if all of them agree on it.
+func (n *Node) addAlternatives(byFile map[string]map[string]string) {
+	all := slices.Sorted(maps.Keys(byFile))
+	files := slices.DeleteFunc(slices.Clone(all), exampleFile.MatchString)
+	choice := "your choice among " + strings.Join(all, ", ")
+	if len(files) == 0 && len(all) > 0 {
+		n.moreVariables = append(n.moreVariables, "your copy of "+all[0])
+	}
+
+	for _, file := range all {
+		if !slices.Contains(files, file) {
+			n.OtherFiles = append(n.OtherFiles, file)
+			continue
+		}
+
+		for name, text := range byFile[file] {
+			if slices.ContainsFunc(files, func(other string) bool { return byFile[other][name] != text }) {
+				text = unknown(choice)
+			}
+			n.Variables[name] = Variable{Text: text, File: file}
+		}
+	}
+}
