@@ -48,6 +48,8 @@ type Requirement struct {
 	Description string
 	// Violation says what is wrong with a server that does not meet the requirement.
 	Violation string
+	// withoutAPI is what clients get from a release that lacks the API, if they notice the difference.
+	withoutAPI string
 	// Level is MUST, SHOULD or MAY.
 	Level string
 	Tier  Tier

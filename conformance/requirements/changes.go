@@ -25,8 +25,8 @@ func Changes(from, to string) ([]Change, error) {
 	var changes []Change
 	for _, area := range areas {
 		for _, r := range area.Requirements {
-			before := r.On(from)
-			after := r.On(to)
+			before := r.forClientsOn(from)
+			after := r.forClientsOn(to)
 			if before.behaviour() == "" || after.behaviour() == "" || before.behaviour() == after.behaviour() {
 				continue
 			}
@@ -42,11 +42,22 @@ func Changes(from, to string) ([]Change, error) {
 	return changes, err
 }
 
-// order sorts by tier and level, and then puts what only happens sooner or later last.
+// forClientsOn is On with what the older APIs do, where the catalogue says that.
+func (r Requirement) forClientsOn(version string) Value {
+	v := r.On(version)
+	if v.LacksAPI && r.withoutAPI != "" {
+		return Value{Expected: r.withoutAPI}
+	}
+	return v
+}
+
+// order sorts by tier and level. It then puts what comes with another API first, and what only happens sooner or later last.
 func (c Change) order(from, to string) []int {
 	r, timing := c.Requirement, 0
 	if r.On(from).Window != (Window{}) && r.On(to).Window != (Window{}) {
 		timing = 1
+	} else if r.withoutAPI != "" {
+		timing = -1
 	}
 	return []int{rank(r.Tier, r.Level), timing}
 }

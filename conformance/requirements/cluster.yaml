@@ -53,7 +53,8 @@ requirements:
         simulatedIn: []
         effect: In a cluster with more than 10 MiB of instances, a node that starts serves empty lists for some seconds.
         chaos: [{invariant: no-empty-list, scenario: large-snapshot, code: empty-after-start}]
-        workaround: Give a node no clients until it lists the instances of the others.
+        workaround: Give a node no clients until it lists the instances of the others. Since commit 8338344261, which follows 2.5.1,
+          the property nacos.remote.client.grpc.maxinbound.message.size raises the limit.
         sources: [measured on 2.5.1]
     sources:
       - spec naming-ephemeral-distro-consistency §8

@@ -39,10 +39,12 @@ type entry struct {
 	// Description is a sentence with must, should or may, which is the level of the requirement.
 	Description string `yaml:"description"`
 	// Violation is the headline of a failure: "Anybody can create users".
-	Violation string            `yaml:"violation"`
-	Expected  string            `yaml:"expected"`
-	Window    string            `yaml:"window"`
-	Values    map[string]string `yaml:"values"`
+	Violation string `yaml:"violation"`
+	// WithoutAPI makes the arrival of the API a change: it says what clients got from the older APIs.
+	WithoutAPI string            `yaml:"withoutAPI"`
+	Expected   string            `yaml:"expected"`
+	Window     string            `yaml:"window"`
+	Values     map[string]string `yaml:"values"`
 
 	Lines map[string]lineEntry `yaml:"lines"`
 	// InCluster has the values that differ on a node of a cluster, in the format of Lines. Each has an expected text; it keeps the
@@ -173,6 +175,7 @@ func (f areaFile) windows(p *problems) windows {
 func (e entry) requirement(named windows, p *problems) Requirement {
 	r := Requirement{Section: e.Section, ID: e.ID, Description: e.Description, Level: levelOf(e.Description), NotTested: e.NotTested}
 	r.Violation = e.Violation
+	r.withoutAPI = e.WithoutAPI
 	if r.Level == "" {
 		p.add("description: expected a sentence with either must, should or may, found %q", e.Description)
 	}

@@ -1335,6 +1335,7 @@ requirements:
     tier: core
     expected: one host, the second
     variants: [grpc]
+    withoutAPI: both hosts, because a client of HTTP can register several instances of a service
     sources:
       - nacos 2.5.1 naming/core/v2/client/AbstractClient.java:72
       - measured on 2.5.1 and 3.0.3

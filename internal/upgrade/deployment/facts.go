@@ -15,6 +15,8 @@ import (
 const (
 	Standalone, Cluster = "standalone", "cluster"
 	Embedded, MySQL     = "embedded", "mysql"
+	// External is a database of any kind, in Node.Storage.
+	External = "external"
 	// Unnamed is an external database without a platform, with which the server does not start.
 	Unnamed = "no platform"
 	On, Off = "on", "off"

@@ -240,3 +240,17 @@ func (s *Server) Unread() []string {
 	}
 	return sources
 }
+
+// Renamed returns the node with a property of the user under its new name. A value that the user has given that name stays.
+func (s *Server) Renamed(oldName, newName string) *Node {
+	old := s.find(oldName)
+	if !slices.Contains([]Origin{FromFile, FromOption, FromArgument}, old.Origin) {
+		return s.Node
+	}
+
+	n := s.Node.Without(oldName)
+	if current := s.Value(newName); old.Text != "" && (current.Text == "" || !current.IsChosen()) {
+		n = n.With(old.Place, spring.Properties{newName: old.Text})
+	}
+	return n
+}

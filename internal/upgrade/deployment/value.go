@@ -136,7 +136,11 @@ func (s *Server) resolve(v Value) Value {
 	}, v.Text)
 
 	for _, name := range missing {
-		text = strings.ReplaceAll(text, "${"+name+"}", unknown(cmp.Or(s.Node.variablesDoubt(), "the variable "+name)))
+		replacement := unknown(cmp.Or(s.Node.variablesDoubt(), "the variable "+name))
+		if s.find(name).IsSet() { // a circular reference
+			replacement = ""
+		}
+		text = strings.ReplaceAll(text, "${"+name+"}", replacement)
 	}
 
 	known, source := splitUnknown(text)

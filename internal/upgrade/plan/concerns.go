@@ -100,5 +100,5 @@ func missingSecret(u transition, names []string) (truth, string) {
 	})
 	v := u.property(names...)
 
-	return v.judge(v.text == "" && !isReported, "is not set")
+	return v.judge(v.text == "" && !isReported, u.notSet(v.name))
 }

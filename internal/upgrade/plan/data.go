@@ -7,6 +7,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
 
@@ -136,8 +137,21 @@ func changedSwitches(u transition, _ []string) (truth, string) {
 
 // ChecksNames reports whether the new version may check names and metadata as releases since 2.3 do by default.
 func (d Deployment) ChecksNames() bool {
-	u := transition{Deployment: d, variables: map[string]bool{}}
-	return u.property("nacos.core.param.check.enabled").isOn(true) != no
+	r, _ := ParseRelease(upgrade.UsualVersion) // a constant
+	return d.firstSteps(r, r)[0].property("nacos.core.param.check.enabled").isOn(true) != no
+}
+
+// MetadataLimit returns the length of metadata that all servers of a deployment allow with a release, or 0 for the default.
+func MetadataLimit(d Deployment, r Release) int {
+	if d.Home == nil {
+		return 0
+	}
+
+	var limits []int
+	for _, n := range NodesOf(d.Home) {
+		limits = append(limits, n.At(r.inTable()).MetadataLimit())
+	}
+	return slices.Min(limits)
 }
 
 // AddFinding adds a finding at its step.
@@ -147,4 +161,13 @@ func (p *Plan) AddFinding(f Finding) {
 		last = len(p.Findings)
 	}
 	p.Findings = slices.Insert(p.Findings, last, f)
+}
+
+// ReadData reads a snapshot of all data of a deployment.
+func ReadData(file string) (snapshot.Snapshot, error) {
+	data, err := snapshot.Read(file)
+	if err == nil && len(data.About().Replaced) > 0 {
+		err = fmt.Errorf("%s: expected a snapshot of a server, found only the items that a restore has replaced: run nacos-tck snapshot", file)
+	}
+	return data, err
 }

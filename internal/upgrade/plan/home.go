@@ -4,16 +4,15 @@ import (
 	"bufio"
 	"bytes"
 	"cmp"
-	"errors"
-	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
-	"github.com/nacos-tck/nacos-tck/internal/spring"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/deployment"
 )
 
 // Home is what the directory of a node says.
@@ -25,27 +24,14 @@ type Home struct {
 	// Upgraded is whether the node has run in 2.0 mode before.
 	Upgraded bool
 
-	derby, clustered, demandsRaftIdentity bool
-	raftTables                            int
-	// members is the text of conf/cluster.conf.
-	members string
+	// nodes has a server for each container, or the server of a folder. read is what Properties was before a caller could change it.
+	nodes []*deployment.Node
+	read  map[string]string
+
+	hasData, demandsRaftIdentity bool
+	raftTables                   int
 	// plugins are the libraries below the directory plugins.
 	plugins []string
-	// moreProperties is whether Spring has sources that were not read. They are in unread or otherFiles.
-	moreProperties bool
-	unread         []string
-
-	// files has the file of each property that is not from mainProperties.
-	files map[string]string
-	// custom has the properties that only some images read.
-	custom      spring.Properties
-	environment []variable
-	// certain has the variables on which all files of the environment agree.
-	certain map[string]string
-	// hasImageProperties is true for a container with variables and no properties of its own.
-	hasImageProperties bool
-	// otherFiles may have settings, and were not read.
-	otherFiles []string
 }
 
 const leaderRead = "go to Leader read"
@@ -56,74 +42,78 @@ const (
 	maxLogLine    = 16 * inputfile.MiB
 )
 
-// ReadHome reads the directory of a node. It needs only conf/application.properties.
-func ReadHome(dir string) (*Home, error) {
-	if info, err := os.Stat(dir); err == nil && !info.IsDir() {
-		return nil, fmt.Errorf("expected the directory of a Nacos server, found the file %s: name the folder that contains conf; unpack an archive first", dir)
-	}
-
-	properties := spring.Properties{}
-	if err := properties.Load(filepath.Join(dir, mainProperties)); err != nil {
-		return nil, fmt.Errorf("expected the directory of a Nacos server: %w", err)
-	}
-
-	return readHome(dir, properties)
-}
-
-// ReadHomeOrEnvironment also takes a directory that has only the variables of a container.
-func ReadHomeOrEnvironment(dir string) (*Home, error) {
-	if _, err := os.Lstat(filepath.Join(dir, mainProperties)); errors.Is(err, fs.ErrNotExist) {
-		home, err := readHome(dir, spring.Properties{})
-
-		// The container may mount properties from another place.
-		isMain := func(name string) bool { return filepath.Base(name) == filepath.Base(mainProperties) }
-		if err == nil && home.hasImageProperties && !slices.ContainsFunc(home.otherFiles, isMain) {
-			return home, nil
-		}
-	}
-
-	return ReadHome(dir)
-}
-
-func readHome(dir string, properties spring.Properties) (*Home, error) {
-	home := &Home{Properties: properties, files: map[string]string{}}
-	find := func(pattern string) []string {
-		names, _ := fs.Glob(os.DirFS(dir), pattern) // the patterns are valid
-		return names
-	}
-	if err := home.readOtherFiles(dir); err != nil {
+// ReadHome reads the directory of a node, a Compose file, a Kubernetes manifest, or a file with the variables of a container.
+func ReadHome(path string) (*Home, error) {
+	nodes, err := deployment.Read(path)
+	if err != nil {
 		return nil, err
 	}
-	for _, name := range []string{"spring.config.import", "spring.config.activate.on-profile"} {
-		if _, found := home.lookup(name); found {
-			home.moreProperties = true
-			home.unread = append(home.unread, "the effect of "+name)
-		}
-	}
-	if len(find("data/*")) == 0 {
-		home.unread = append(home.unread, "the files of Derby and Raft: --home has nothing readable in data")
-	}
-	home.plugins = slices.Concat(find("plugins/*.jar"), find("plugins/*/*.jar"))
-	home.readMembers(dir)
-	home.derby = len(find("data/derby-data")) > 0
-	home.clustered = len(find("conf/cluster.conf"))+len(find("data/protocol/raft/nacos_config")) > 0
-	home.demandsRaftIdentity = len(find("data/"+upgrade.RaftIdentityState)) > 0
-	home.raftTables = len(find("data/protocol/raft/*/log/*.sst"))
-	state, _ := inputfile.Read(filepath.Join(dir, "data", "upgrade.state"), maxProperties) // most nodes have none
-	home.Upgraded = bytes.Contains(state, []byte("upgraded=true"))
-	if log, err := inputfile.Open(filepath.Join(dir, "logs", "protocol-raft.log"), maxRaftLog); err == nil {
-		defer log.Close()
-		lines := bufio.NewScanner(log)
-		for lines.Buffer(nil, maxLogLine); lines.Scan(); {
-			home.LeaderReads += bytes.Count(lines.Bytes(), []byte(leaderRead))
-		}
-		home.HasRaftLog = lines.Err() == nil
-	}
+
+	home := &Home{nodes: nodes, read: nodes[0].At(upgrade.UsualVersion).FileProperties()}
+	home.Properties = maps.Clone(home.read)
+	home.readFolders(nodes[0].Folders)
 	return home, nil
+}
+
+// readFolders reads what the server has written, and its plugins.
+func (h *Home) readFolders(folders map[string]string) {
+	find := func(folder, pattern string) []string {
+		names, _ := fs.Glob(os.DirFS(folders[folder]), pattern) // the patterns are valid, and an empty path has no files
+		return names
+	}
+
+	for _, name := range slices.Concat(find("plugins", "*.jar"), find("plugins", "*/*.jar")) {
+		h.plugins = append(h.plugins, "plugins/"+name)
+	}
+
+	h.hasData = len(find("data", "*")) > 0
+	h.demandsRaftIdentity = len(find("data", upgrade.RaftIdentityState)) > 0
+	h.raftTables = len(find("data", "protocol/raft/*/log/*.sst"))
+
+	state, _ := inputfile.ReadFS(os.DirFS(folders["data"]), "upgrade.state", maxProperties) // most nodes have none
+	h.Upgraded = bytes.Contains(state, []byte("upgraded=true"))
+
+	if folders["logs"] != "" {
+		h.readRaftLog(filepath.Join(folders["logs"], "protocol-raft.log"))
+	}
+}
+
+func (h *Home) readRaftLog(path string) {
+	log, err := inputfile.Open(path, maxRaftLog)
+	if err != nil {
+		return
+	}
+	defer log.Close()
+
+	lines := bufio.NewScanner(log)
+	for lines.Buffer(nil, maxLogLine); lines.Scan(); {
+		h.LeaderReads += bytes.Count(lines.Bytes(), []byte(leaderRead))
+	}
+	h.HasRaftLog = lines.Err() == nil
+}
+
+// NodesOf returns the servers of a home, with what a caller has changed in its properties. There is at least one.
+func NodesOf(h *Home) []*deployment.Node {
+	nodes := slices.Clone(h.nodes)
+	if nodes == nil {
+		nodes = append(nodes, deployment.NewNode())
+	}
+
+	changed := maps.Clone(h.Properties)
+	for name, text := range h.read {
+		if now, isKept := changed[name]; !isKept {
+			nodes[0] = nodes[0].Without(name)
+		} else if now == text {
+			delete(changed, name)
+		}
+	}
+
+	nodes[0] = nodes[0].With(deployment.MainFile, changed)
+	return nodes
 }
 
 // ContextPath returns the path below which the node has its API.
 func (h *Home) ContextPath() string {
-	u := transition{Deployment: Deployment{Home: h}, variables: map[string]bool{}}
-	return cmp.Or(u.property("nacos.server.contextPath", "server.servlet.context-path").text, "/nacos")
+	node := NodesOf(h)[0]
+	return node.At(cmp.Or(node.Version(), upgrade.UsualVersion)).ContextPath()
 }

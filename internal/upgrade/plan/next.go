@@ -3,8 +3,11 @@ package plan
 import (
 	"maps"
 	"slices"
+	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/spring"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/deployment"
 )
 
 // next returns the following step. It begins with what this step leaves, if the operator has acted on its findings.
@@ -15,34 +18,45 @@ func (u transition) next(to Release) transition {
 	next.first = false
 	next.Schema = u.schemaAfter()
 	if u.Home != nil {
-		next.Home = u.homeAfter()
-		next.corrected = u.correctedAfter()
+		next = next.withNode(u.nodeAfter())
+		next.corrected = u.correctedAfter(next.before)
 	}
 
 	return next
 }
 
-// homeAfter gives the values their new names, and moves them out of a file that is no longer read.
-func (u transition) homeAfter() *Home {
-	home := u.Home.clone()
-	if !readsCustomProperties(u.to) {
-		maps.DeleteFunc(home.files, func(_, file string) bool { return file == upgrade.CustomProperties })
+// withNode computes the servers of the step. The new server keeps the lines of a file that its image no longer reads, because a rule
+// tells the operator to move them.
+func (u transition) withNode(n *deployment.Node) transition {
+	u.before = n.At(u.from.inTable())
+
+	if custom, _ := u.before.CustomProperties(); u.drops(upgrade.CustomProperties) {
+		n = n.With(upgrade.CustomProperties, custom)
+	}
+
+	u.after = n.At(u.to.inTable())
+	return u
+}
+
+// nodeAfter moves the values out of a file that is no longer read, gives them their new names, and names the platform.
+func (u transition) nodeAfter() *deployment.Node {
+	n := u.after.Node
+	if custom, _ := u.before.CustomProperties(); u.drops(upgrade.CustomProperties) {
+		n = n.With(deployment.MainFile, custom)
 	}
 
 	for _, r := range upgrade.Renames(u.from.inTable(), u.to.inTable()) {
-		text, _ := home.lookup(r.Old)
-		if text != "" && u.property(r.New).text == "" {
-			home.Properties[r.New] = text
-		}
-
-		delete(home.Properties, r.Old)
+		n = n.At(u.to.inTable()).Renamed(r.Old, r.New)
 	}
 
-	return home
+	if u.after.Facts.Storage.Value == deployment.Unnamed {
+		n = n.With(deployment.MainFile, spring.Properties{platformRemedy: deployment.MySQL})
+	}
+	return n
 }
 
 // correctedAfter adds the properties for which this step has demanded a value, or another value.
-func (u transition) correctedAfter() map[string]bool {
+func (u transition) correctedAfter(left *deployment.Server) map[string]bool {
 	corrected := map[string]bool{}
 	maps.Copy(corrected, u.corrected)
 
@@ -55,14 +69,17 @@ func (u transition) correctedAfter() map[string]bool {
 		corrected[r.New] = corrected[r.New] || corrected[r.Old]
 	}
 
-	after := transition{Deployment: Deployment{Home: u.homeAfter()}, variables: u.variables}
+	if u.after.Facts.Storage.Value == deployment.Unnamed {
+		corrected[platformRemedy] = true
+	}
+
 	for _, r := range known().Rules {
 		if !slices.Contains(demandingProbes, r.Probe) || r.applies(u) != yes {
 			continue
 		}
 
 		for _, name := range r.Names {
-			corrected[name] = corrected[name] || after.property(name).text == ""
+			corrected[name] = corrected[name] || strings.TrimSpace(left.Value(name).Text) == ""
 		}
 	}
 

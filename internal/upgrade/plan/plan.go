@@ -12,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/deployment"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
 )
 
@@ -52,6 +53,17 @@ type Plan struct {
 	Setup       Setup
 	// Move describes the move to a new cluster. It is empty unless the plan leads to a newer release line.
 	Move string
+	// Unresolved names the sources that could not be read, and on which one of the five facts depends.
+	Unresolved []string
+	// Changes are the core requirements that the path changes, and Defects the known defects that it brings, the most important first.
+	// They are from the catalogue, which only the command can read.
+	Changes, Defects []Entry
+}
+
+// Entry is a requirement or a defect.
+type Entry struct {
+	ID   string `json:"id"`
+	Text string `json:"text"`
 }
 
 // Step takes all nodes to the next release.
@@ -70,6 +82,9 @@ type Step struct {
 	SQL []string `json:"sql,omitempty"`
 	// Settings has a verdict on each setting in the files of the node, and the defaults that change.
 	Settings []Setting `json:"settings,omitempty"`
+	// Old and New are what the two releases make of the settings of the first server. They are nil without a home.
+	Old *deployment.Facts `json:"old,omitempty"`
+	New *deployment.Facts `json:"new,omitempty"`
 }
 
 // Finding is a problem, which will break this deployment, or a note, which is to be checked by hand.
@@ -97,20 +112,11 @@ func Check(d Deployment, from, to Version) []finding.Finding {
 
 // NewPlan examines an upgrade or a downgrade.
 func NewPlan(d Deployment, from, to Release) Plan {
-	p := Plan{Findings: []Finding{}}
-	d.Home = d.Home.readBy(from)
-	u := transition{Deployment: d, from: from, to: to, first: true, variables: map[string]bool{}}
-	for _, stop := range known().Stops {
-		if stop.applies(u) != no {
-			p.addFinding(stop, u, 0)
-			u.to = stop.Via
-			p.addStep(u)
-			u = u.next(to)
-		}
+	steps := d.firstSteps(from, to)
+	p := steps[0].plan()
+	for _, other := range steps[1:] {
+		p.include(other.plan(), other.before.Node.Name)
 	}
-	p.addStep(u)
-	p.NotExamined = u.notExamined(from)
-	p.Setup = u.setup()
 	if from.line() < to.line() {
 		p.Move = moveAdvice
 	}
@@ -121,6 +127,31 @@ func NewPlan(d Deployment, from, to Release) Plan {
 	return p
 }
 
+// plan divides the whole way of one server into steps.
+func (u transition) plan() Plan {
+	p := Plan{Findings: []Finding{}, Unresolved: u.unresolved()}
+	whole := u
+
+	for _, stop := range known().Stops {
+		if stop.applies(u) == no {
+			continue
+		}
+		p.addFinding(stop, u, 0)
+
+		u.to = stop.Via
+		if u.Home != nil {
+			u = u.withNode(u.before.Node)
+		}
+		p.addStep(u)
+		u = u.next(whole.to)
+	}
+	p.addStep(u)
+
+	p.NotExamined = whole.notExamined()
+	p.Setup = whole.setup()
+	return p
+}
+
 // HasProblems reports whether any finding is a problem.
 func (p *Plan) HasProblems() bool { return len(p.Problems()) > 0 }
 
@@ -128,6 +159,10 @@ func (p *Plan) HasProblems() bool { return len(p.Problems()) > 0 }
 type transition struct {
 	Deployment
 	from, to Release
+	// before and after are the servers that the two releases make of the home. They are nil without a home.
+	before, after *deployment.Server
+	// isRecheck is true if the operator has made all changes.
+	isRecheck bool
 	// first is whether the step starts from the present state of the nodes.
 	first bool
 	// variables collects the names in placeholders that rules needed and that the files do not define.
@@ -157,6 +192,10 @@ func (p *Plan) addStep(u transition) {
 	s.SQL = u.statements()
 	s.Settings = u.judgeSettings()
 	u.settings = s.Settings
+	if u.Home != nil {
+		s.Old = &u.before.Facts
+		s.New = &u.after.Facts
+	}
 	for _, tried := range triedPaths() {
 		if tried.From.line() != u.from.line() || tried.To.line() != u.to.line() {
 			continue
@@ -179,7 +218,7 @@ func (u transition) todo(actions []rule) (texts []string) {
 	return texts
 }
 
-func (u transition) notExamined(first Release) (list []string) {
+func (u transition) notExamined() (list []string) {
 	add := func(missing bool, format string, args ...any) {
 		if missing {
 			list = append(list, fmt.Sprintf(format, args...))
@@ -200,15 +239,24 @@ func (u transition) notExamined(first Release) (list []string) {
 	}
 	add(u.Home == nil, "properties, plugins, data files and logs: name the directory of a node with --home")
 	if u.Home != nil {
-		add(len(u.Home.otherFiles) > 0, "other files of settings: %s", plaintext.List(u.Home.otherFiles, ", ", 50))
-		add(!upgrade.KnowsSettings(first.inTable()) || !upgrade.KnowsSettings(u.to.inTable()),
+		otherFiles := u.before.UnusedFiles()
+		if _, hasOverridden := u.before.CustomProperties(); hasOverridden {
+			otherFiles = append(otherFiles, "the lines of "+upgrade.CustomProperties+" that conf overrides")
+		}
+
+		add(len(otherFiles) > 0, "other files of settings: %s", plaintext.List(otherFiles, ", ", 50))
+		add(!upgrade.KnowsSettings(u.from.inTable()) || !upgrade.KnowsSettings(u.to.inTable()),
 			"how releases outside %s read settings", upgrade.KnownSettings)
-		list = append(list, u.Home.unread...)
-		add(u.single() != yes, "the files of the other nodes: repeat the check with each as --home")
+		list = append(list, u.before.Unread()...)
+		add(!u.Home.hasData, "the files of Derby and Raft: --home has nothing readable in data")
+		add(u.single() != yes && u.before.Node.Name == "", "the files of the other nodes: repeat the check with each as --home")
 	}
 	add(u.Schema == nil && u.embedded() != yes, "the tables of an external database: name the output of mysqldump --no-data with --schema")
 	add(len(u.variables) > 0, "the values of %s", strings.Join(slices.Sorted(maps.Keys(u.variables)), ", "))
 	add(known().Newest.before(u.to), "what has changed after Nacos %s", known().Newest)
-	return append(list, "the environment and the command line of the servers, which override their properties",
-		"the Java version and firewalls")
+	isDefined := u.Home != nil && u.before.Node.Name != ""
+	add(isDefined, "the contents of the image, and what your shell or your tools change in its definition")
+	add(!isDefined, "the environment and the command line of the servers, which override their properties")
+
+	return append(list, "the Java version and firewalls")
 }

@@ -21,10 +21,8 @@ func foreignPlugins(u transition, _ []string) (truth, string) {
 
 // otherDatabase takes the databases that need no plugin.
 func otherDatabase(u transition, builtIn []string) (truth, string) {
-	for _, name := range platforms {
-		if v := u.property(name); isExternal(v.text) {
-			return v.judge(!slices.Contains(builtIn, strings.ToLower(v.text)), fmt.Sprintf("is %.40q", v.text))
-		}
+	if v := u.platform(); isExternal(v.text) {
+		return v.judge(!slices.Contains(builtIn, strings.ToLower(v.text)), fmt.Sprintf("is %.40q", v.text))
 	}
 	return no, ""
 }

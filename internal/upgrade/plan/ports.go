@@ -2,17 +2,13 @@ package plan
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
-	"io/fs"
 	"math"
 	"net"
-	"path/filepath"
 	"slices"
 	"strconv"
-	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/spring"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/deployment"
 )
 
 // PortConflict is the id of the finding that nodes cannot get their ports.
@@ -29,56 +25,13 @@ var derivedPorts = []struct {
 
 const consoleSince Version = 300
 
-type hostPort struct {
-	host string
-	port int
-}
-
-func (a hostPort) String() string { return net.JoinHostPort(a.host, strconv.Itoa(a.port)) }
-
-// readMembers reads conf/cluster.conf, which most single servers lack.
-func (h *Home) readMembers(dir string) {
-	text, err := spring.ReadText(filepath.Join(dir, "conf", "cluster.conf"))
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		h.unread = append(h.unread, "the ports of the members: "+err.Error())
-	}
-
-	h.members = text
-}
-
-// parseMembers follows EnvUtil.analyzeClusterConf. It returns each member once.
-func parseMembers(text string, defaultPort int) (members []hostPort) {
-	isListed := map[hostPort]bool{}
-	for line := range strings.Lines(strings.ToLower(text)) {
-		line, _, _ = strings.Cut(line, "#")
-		for entry := range strings.FieldsSeq(strings.ReplaceAll(line, ",", " ")) {
-			entry, _, _ = strings.Cut(entry, "?")
-			host, port, err := net.SplitHostPort(entry)
-			if err != nil {
-				host = strings.Trim(entry, "[]")
-			}
-			if host == "localhost" {
-				host = "127.0.0.1"
-			}
-
-			member := hostPort{host, portOr(port, defaultPort)}
-			if !isListed[member] {
-				members = append(members, member)
-			}
-			isListed[member] = true
-		}
-	}
-
-	return members
-}
-
 func portOr(text string, byDefault int) int {
 	port, _ := strconv.Atoi(text) // 0 for no number
 	return cmp.Or(port, byDefault)
 }
 
 // memberAddresses does not use the addresses of --target, which can be tunnels or published ports of containers.
-func (u transition) memberAddresses() []hostPort {
+func (u transition) memberAddresses() []deployment.Address {
 	var listed string
 	for _, n := range u.Nodes {
 		for _, m := range n.Members {
@@ -86,17 +39,20 @@ func (u transition) memberAddresses() []hostPort {
 		}
 	}
 
-	if u.Home != nil && u.single() != yes {
-		listed = cmp.Or(listed, u.Home.members, u.Home.certain["NACOS_SERVERS"], u.property("nacos.member.list").text)
+	var facts deployment.Facts
+	if u.Home != nil {
+		facts = u.after.Facts
+		if inFiles := u.after.Members(); listed == "" && len(inFiles) > 0 && u.single() != yes {
+			return inFiles
+		}
 	}
-
-	return parseMembers(cmp.Or(listed, "localhost"), portOr(u.property("nacos.server.main.port", "server.port").text, 8848))
+	return deployment.ParseMembers(cmp.Or(listed, "localhost"), facts.MainPort())
 }
 
 // conflictingPorts judges all ports that the new version takes on each host.
 func conflictingPorts(u transition, _ []string) (truth, string) {
 	members := u.memberAddresses()
-	takenBy := map[hostPort]string{}
+	takenBy := map[deployment.Address]string{}
 	var conflicts []string
 	for _, derived := range derivedPorts {
 		if u.to.line() < derived.since {
@@ -106,14 +62,14 @@ func conflictingPorts(u transition, _ []string) (truth, string) {
 		// Running nodes have got their ports, and an earlier step has reported its conflicts.
 		isSettled := u.from.line() >= derived.since && (!u.first || u.members() > 0)
 		for _, m := range members {
-			address := hostPort{m.host, m.port + derived.offset}
+			address := deployment.Address{Host: m.Host, Port: m.Port + derived.offset}
 			use := fmt.Sprintf("%s for %s", m, derived.purpose)
 			switch {
 			case isSettled:
-			case address.port < 1 || address.port > math.MaxUint16:
-				conflicts = append(conflicts, fmt.Sprintf("port %d does not exist, and is needed by %s", address.port, use))
+			case address.Port < 1 || address.Port > math.MaxUint16:
+				conflicts = append(conflicts, fmt.Sprintf("port %d does not exist, and is needed by %s", address.Port, use))
 			case takenBy[address] != "":
-				conflicts = append(conflicts, fmt.Sprintf("port %d is needed by %s, and by %s", address.port, takenBy[address], use))
+				conflicts = append(conflicts, fmt.Sprintf("port %d is needed by %s, and by %s", address.Port, takenBy[address], use))
 			}
 			takenBy[address] = use
 		}
@@ -125,7 +81,7 @@ func conflictingPorts(u transition, _ []string) (truth, string) {
 }
 
 // consoleConflicts knows the port of only one console. If that port is the default, the other nodes are taken to have the default too.
-func (u transition) consoleConflicts(members []hostPort, takenBy map[hostPort]string) (truth, []string) {
+func (u transition) consoleConflicts(members []deployment.Address, takenBy map[deployment.Address]string) (truth, []string) {
 	if u.from.line() >= consoleSince || u.to.line() < consoleSince {
 		return no, nil
 	}
@@ -135,17 +91,53 @@ func (u transition) consoleConflicts(members []hostPort, takenBy map[hostPort]st
 	hasConsole := map[string]bool{}
 	var conflicts []string
 	for _, m := range members {
-		if use := takenBy[hostPort{m.host, port}]; use != "" {
+		if use := takenBy[deployment.Address{Host: m.Host, Port: port}]; use != "" {
 			conflicts = append(conflicts, fmt.Sprintf("port %d is needed by %s, and by the console of %s", port, use, m))
-		} else if hasConsole[m.host] {
-			conflicts = append(conflicts, fmt.Sprintf("port %d is needed by each console on %s that has no port of its own", port, m.host))
+		} else if hasConsole[m.Host] {
+			conflicts = append(conflicts, fmt.Sprintf("port %d is needed by each console on %s that has no port of its own", port, m.Host))
 		}
-		hasConsole[m.host] = true
+		hasConsole[m.Host] = true
 	}
 
 	// Each container can have a separate network for its console.
-	isContainer := u.Home != nil && len(u.Home.environment) > 0
+	isContainer := u.Home != nil && u.after.Node.IsContainer
 	isCertain := setting.doubt == "" && ((!setting.isSet && !isContainer) || len(conflicts) == len(members))
 
 	return min(truthOf(len(conflicts) > 0), max(maybe, truthOf(isCertain))), slices.Compact(conflicts)
+}
+
+// unpublishedPorts takes the port that must be reachable wherever the main port of a container is: that of the "clients", the "nodes"
+// or the "console". Clients and nodes compute their port from the main port that they see.
+func unpublishedPorts(u transition, names []string) (truth, string) {
+	if u.Home == nil || (names[0] == "nodes" && !u.hasMembersElsewhere()) {
+		return no, ""
+	}
+
+	main := u.after.Facts.MainPort()
+	offset, isComputed := map[string]int{"clients": 1000, "nodes": 1001}[names[0]]
+	inner := main + offset
+	if !isComputed {
+		inner = portOr(u.property("nacos.console.port").text, 8080)
+	}
+
+	var gaps []string
+	for _, e := range u.after.Node.Exposures {
+		published := e.Ports[inner]
+		for _, outer := range e.Ports[main] {
+			switch {
+			case len(published) == 0 && e.Ports[0] == nil:
+				gaps = append(gaps, fmt.Sprintf("%s publishes port %d, and not %d", e.Name, main, inner))
+			case !isComputed || outer == 0 || len(published) == 0 || slices.Contains(published, 0):
+			case !slices.Contains(published, outer+offset):
+				gaps = append(gaps, fmt.Sprintf("%s publishes port %d as %d, so %d must be %d, and is %d", e.Name, main, outer, inner, outer+offset, published[0]))
+			}
+		}
+	}
+	return truthOf(len(gaps) > 0), ListItems(slices.Compact(gaps))
+}
+
+// hasMembersElsewhere reports whether the members have IP addresses, and are more than the containers of the home.
+func (u transition) hasMembersElsewhere() bool {
+	members := u.after.Members()
+	return len(members) > max(1, len(u.Home.nodes)) && net.ParseIP(members[0].Host) != nil
 }

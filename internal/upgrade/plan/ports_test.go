@@ -19,6 +19,8 @@ func TestThePortsOfAllNodes(t *testing.T) {
 		{104, 200, "a:8848 # first\r\nA:8849", "", yes, "port 9849"},
 		{104, 200, "[::1],[::1]:9000", "server.port=7000", yes, "port 8000"},
 		{104, 200, "", "nacos.member.list=localhost:8848?raft_port=1,127.0.0.1:8849", yes, "port 9849"},
+		{104, 200, "#members\ra:8848\ra:8849", "", yes, "port 9849"},
+		{104, 200, `a:"8848",'a:8849'`, "", yes, "port 9849"},
 		{104, 200, "a:65000", "", yes, "port 66000 does not exist"},
 		{205, 300, "a:8848\nb:8848", "", no, ""},
 		{205, 300, "a:8848\na:8858", "", yes, "port 8080"},
@@ -27,7 +29,7 @@ func TestThePortsOfAllNodes(t *testing.T) {
 		{300, 301, "a:8848\na:8858", "", no, ""},
 	} {
 		d := withHome(t, c.properties, "conf/cluster.conf", c.members)
-		found, evidence := conflictingPorts(transition{Deployment: d, from: c.from.newest(), to: c.to.newest(), first: true}, nil)
+		found, evidence := conflictingPorts(d.firstSteps(c.from.newest(), c.to.newest())[0], nil)
 		g.Expect(found).To(Equal(c.expected), "%+v", c)
 		g.Expect(evidence).To(ContainSubstring(c.evidence))
 	}

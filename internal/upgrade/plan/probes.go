@@ -52,6 +52,9 @@ var probes = map[string]probe{
 
 	"missing in schema": missingInSchema, "no default": noDefault, "ignores case": ignoresCase,
 	schemaProbe: incompleteSchema, "unused in schema": unusedInSchema, "conflicting ports": conflictingPorts,
+
+	"missing platform": missingPlatform, "missing variables": missingVariables, "changed facts": changedFacts,
+	"unpublished ports": unpublishedPorts, "data without a volume": dataWithoutVolume,
 }
 
 // some keeps the evidence short, whatever servers send.
@@ -168,12 +171,21 @@ func missingProperty(u transition, names []string) (truth, string) {
 	worst, all := no, []string{}
 	for _, name := range names {
 		v := u.property(name)
-		if missing, evidence := v.judge(v.text == "", "is not set"); missing != no {
+		if missing, evidence := v.judge(v.text == "", u.notSet(name)); missing != no {
 			worst = max(worst, missing)
 			all = append(all, evidence)
 		}
 	}
 	return worst, strings.Join(all, "; ")
+}
+
+// notSet also names the variable with which the new image sets a property.
+func (u transition) notSet(property string) string {
+	row, _ := upgrade.FindProperty(property)
+	if variable := row.VariableIn(u.to.inTable()); variable != "" && u.Home != nil && u.after.Node.HasImageProperties() {
+		return "is not set (" + variable + ")"
+	}
+	return "is not set"
 }
 
 // published are the beginnings of the secrets that Nacos has shipped, or has shown in its manuals.
@@ -183,9 +195,13 @@ var published = []string{"SecretKey0123456789", "U2VjcmV0S2V5MDEyMzQ1Njc4", "VGh
 const publishedIdentity = "security"
 
 func publishedValue(u transition, names []string) (truth, string) {
+	if u.Home == nil {
+		return no, ""
+	}
+
 	var found []string
 	for _, name := range names {
-		text := u.property(name).text
+		text := strings.TrimSpace(u.before.Value(name).Text)
 		isPublished := slices.ContainsFunc(published, func(secret string) bool { return strings.HasPrefix(text, secret) })
 		if isPublished || text == publishedIdentity {
 			found = append(found, name)

@@ -1,20 +1,21 @@
 package plan
 
 import (
-	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/spring"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/deployment"
 )
 
 // value is a property with its placeholders replaced. Variables that the files do not define have their defaults.
 type value struct {
 	name, text string
 	// raw is the text with the spaces at its end, which some readers do not ignore.
-	raw   string
-	isSet bool
+	raw string
+	// file is empty for conf/application.properties.
+	file string
+	// isChosen is false for a default of the image.
+	isSet, isChosen bool
 	// isCorrected is true if an earlier step has made the operator choose another value.
 	isCorrected bool
 	// doubt says why the server may see another text.
@@ -23,52 +24,40 @@ type value struct {
 	lacksHome bool
 }
 
-// property returns the first of the names that is set, even to nothing.
+// property returns the first of the names that is set for the new version, even to nothing.
 func (u transition) property(names ...string) value {
 	if u.Home == nil {
 		return value{name: names[0], doubt: noHome, lacksHome: true}
 	}
-	v := value{name: names[0]}
-	if u.Home.moreProperties {
-		v.doubt = "may be set in properties that were not examined"
-	}
-	for _, name := range names {
-		v.isCorrected = v.isCorrected || u.corrected[name]
-		if text, found := u.Home.lookup(name); found {
-			resolved, undefined := u.Home.resolve(text)
-			v.name = name
-			v.text = strings.TrimSpace(resolved)
-			v.raw = resolved
-			v.isSet = true
-			for _, variable := range undefined {
-				u.variables[variable] = true
-				v.doubt = "depends on the variable " + variable
-			}
-			break
-		}
-	}
 
-	v = u.Home.overridden(v, names)
-	if replacedLater.MatchString(v.text) {
-		v.doubt = "is a template, or is encrypted"
-	}
-
+	v := u.valueOf(u.after.Value(names...))
+	v.isCorrected = slices.ContainsFunc(names, func(name string) bool { return u.corrected[name] })
 	return v
 }
 
-// replacedLater matches the templates of Ansible and Helm, and the encrypted values of Jasypt.
-var replacedLater = regexp.MustCompile(`\{\{.*\}\}|^ENC\(.*\)$`)
-
-// resolve fills placeholders with the properties, and with the variables that are certain.
-func (h *Home) resolve(text string) (resolved string, undefined []string) {
-	if len(h.environment) == 0 || !strings.Contains(text, "${") {
-		return spring.Properties(h.Properties).Resolve(text)
+func (u transition) valueOf(found deployment.Value) value {
+	v := value{name: found.Name, text: strings.TrimSpace(found.Text), raw: found.Text, isSet: found.IsSet(), isChosen: found.IsChosen()}
+	if found.Place != deployment.MainFile {
+		v.file = found.Place
+	}
+	if found.Doubt != "" {
+		v.doubt = "depends on " + found.Doubt
 	}
 
-	all := spring.Properties(maps.Clone(h.Properties))
-	maps.Copy(all, h.certain)
+	if found.Origin != deployment.FromImage {
+		for _, name := range found.Undefined {
+			u.variables[name] = true
+		}
+	}
+	return v
+}
 
-	return all.Resolve(text)
+// platform returns the kind of database that the new version gets.
+func (u transition) platform() value {
+	if u.Home == nil {
+		return u.property(deployment.Platforms...)
+	}
+	return u.valueOf(u.after.Platform())
 }
 
 func (v value) is(texts ...string) truth {
@@ -93,8 +82,4 @@ func (v value) judge(wrong bool, complaint string) (truth, string) {
 		return maybe, v.name + " " + v.doubt
 	}
 	return truthOf(wrong), v.name + " " + complaint
-}
-
-func (h *Home) lookup(name string) (string, bool) {
-	return spring.Properties(h.Properties).Lookup(name)
 }

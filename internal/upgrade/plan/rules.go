@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/deployment"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
 )
 
@@ -129,6 +130,7 @@ func (r rule) isUnconfirmed() bool {
 
 var conditions = map[string]func(transition) truth{
 	"first step":           func(u transition) truth { return truthOf(u.first) },
+	"first step with gRPC": func(u transition) truth { return truthOf(u.first || release.Is1x(u.from.String())) },
 	"downgrade":            func(u transition) truth { return truthOf(u.to.before(u.from)) },
 	"single server":        transition.single,
 	"no data":              func(u transition) truth { return truthOf(u.Data == nil) },
@@ -137,9 +139,9 @@ var conditions = map[string]func(transition) truth{
 	"no cluster":           func(u transition) truth { return u.cluster().not() },
 	"embedded storage":     transition.embedded,
 	"external database":    func(u transition) truth { return max(u.embedded().not(), truthOf(u.Schema != nil)) },
-	"PostgreSQL":           func(u transition) truth { return u.property(platforms...).is("postgresql") },
-	"PostgreSQL or Oracle": func(u transition) truth { return truthOf(u.property(platforms...).is("postgresql", "oracle") == yes) },
-	"no MySQL":             func(u transition) truth { return u.property(platforms...).is("mysql").not() },
+	"PostgreSQL":           func(u transition) truth { return u.platform().is("postgresql") },
+	"PostgreSQL or Oracle": func(u transition) truth { return truthOf(u.platform().is("postgresql", "oracle") == yes) },
+	"no MySQL":             func(u transition) truth { return u.platform().is("mysql").not() },
 	"search of AI resources": func(u transition) truth {
 		return truthOf(u.property("nacos.ai.resource.search.enabled").isOn(true) != no)
 	},
@@ -169,7 +171,15 @@ func (u transition) members() (count int) {
 	return count
 }
 
+// single prefers what the running servers show to their files.
 func (u transition) single() truth {
+	if seen := u.seenSingle(); seen != maybe || u.Home == nil {
+		return seen
+	}
+	return holds(u.before.Facts.Mode, deployment.Standalone)
+}
+
+func (u transition) seenSingle() truth {
 	switch {
 	case len(u.Nodes) > 1 || u.members() > 1:
 		return no
@@ -179,10 +189,8 @@ func (u transition) single() truth {
 		return yes
 	case u.Data != nil && len(u.Data.About().Nodes) > 1:
 		return no
-	case u.Home != nil && u.Home.clustered:
-		return no
-	case u.Home != nil && u.Home.derby:
-		return yes
+	case u.Data != nil && u.Data.About().Mode != "":
+		return truthOf(u.Data.About().Mode == deployment.Standalone)
 	}
 	return maybe
 }
@@ -190,15 +198,24 @@ func (u transition) single() truth {
 // cluster is assumed in case of doubt.
 func (u transition) cluster() truth { return truthOf(u.single() != yes) }
 
-// platforms are the properties that name the kind of database, the newest first.
-var platforms = []string{"nacos.plugin.datasource-dialect.type", "spring.sql.init.platform", "spring.datasource.platform"}
-
 func isExternal(platform string) bool {
 	return !slices.Contains([]string{"", `""`, "derby"}, strings.ToLower(platform)) // old images have the quotes
 }
 
-// embedded trusts the directory of Derby least, because it stays behind after a move to an external database.
+// embedded prefers what the running servers show to their files.
 func (u transition) embedded() truth {
+	isEmbedded := u.seenEmbedded()
+	if isEmbedded == maybe && u.Home != nil {
+		isEmbedded = holds(u.before.Facts.Storage, deployment.Embedded)
+	}
+
+	if isEmbedded == maybe && u.Schema != nil {
+		return no
+	}
+	return isEmbedded
+}
+
+func (u transition) seenEmbedded() truth {
 	for _, n := range u.Nodes {
 		for _, m := range n.Members {
 			if groups := m.ExtendInfo.RaftMetaData.MetaDataMap; len(groups) > 0 && len(n.Members) > 1 {
@@ -207,15 +224,8 @@ func (u transition) embedded() truth {
 			}
 		}
 	}
-	switch {
-	case u.Data != nil && u.Data.About().Storage != "":
+	if u.Data != nil && u.Data.About().Storage != "" {
 		return truthOf(u.Data.About().Storage == snapshot.EmbeddedStorage)
-	case slices.ContainsFunc(platforms, func(name string) bool { v := u.property(name); return v.doubt == "" && isExternal(v.text) }):
-		return no
-	case u.Home != nil && (u.Home.derby || u.Home.certain["EMBEDDED_STORAGE"] == "embedded"):
-		return yes
-	case u.Schema != nil:
-		return no
 	}
 	return maybe
 }

@@ -241,7 +241,61 @@ rules:
       give each node of a host its own nacos.console.port.
     source: alibaba/nacos#4873 and alibaba/nacos#6145
 
+  # Containers
+  - &unpublished
+    id: unpublished-port
+    to: {since: 2.0.0}
+    if: [first step with gRPC]
+    probe: unpublished ports
+    names: [clients]
+    level: note
+    title: gRPC clients cannot connect from outside, because the main port + 1000 (9848) is not published beside the main port.
+    next: Publish it exactly 1000 above the published main port. Clients of 1.x, and clients that reach the container itself, do not need it.
+    source: GrpcSdkClient
+  - <<: *unpublished
+    from: {before: 2.0.0}
+    if: [cluster]
+    names: [nodes]
+    title: Members on other hosts cannot connect, because the main port + 1001 (9849) is not published beside the main port.
+    next: Publish it exactly 1001 above the published main port.
+    source: GrpcClusterClient
+  - <<: *unpublished
+    from: {before: 3.0.0}
+    to: {since: 3.0.0}
+    if: []
+    names: [console]
+    title: The console of Nacos 3 has its own port, which is not published.
+    next: Publish it for the people who use the console.
+    source: upgrade manual of 3.0
+  - id: image-variables
+    runbook: true
+    probe: missing variables
+    title: The new image exits without the variables for the token secret and the server identity, also if authentication is off.
+    next: Set them, the same on every node. The images of Nacos 3 demand them even if mounted properties have the values.
+    source: docker-startup.sh of the images since 3.0.0; application.properties of the image 2.2.1
+  - id: data-volume
+    if: [first step, single server, embedded storage]
+    probe: data without a volume
+    level: note
+    title: All data is inside the container, so a new container starts empty.
+    next: Save it with nacos-tck snapshot --contents, and mount a volume. The runbook for Compose carries the data over.
+    source: the definition of the container
+
+  # The five facts
+  - id: deployment-change
+    probe: changed facts
+    title: With your settings, the new version has another mode, storage, authentication, port or list of members.
+    next: Set what you want explicitly, under the names that the new version reads.
+    source: the settings that each version uses
+
   # Storage
+  - id: missing-platform
+    to: {since: 2.2.0}
+    probe: missing platform
+    title: Before 2.2, a cluster uses MySQL although no setting names the platform. The new version then does not start ("dataSource or
+      tableName is null").
+    next: Set spring.sql.init.platform=mysql on every node; in a container, set SPRING_DATASOURCE_PLATFORM=mysql.
+    source: measured from 1.4.8 to 2.5.1; ExternalDataSourceServiceImpl of 2.2.0; nacos-group/nacos-docker#319
   - id: switches
     from: {before: 2.4.1}
     to: {since: 2.4.1}

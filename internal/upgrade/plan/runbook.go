@@ -54,7 +54,7 @@ func (u transition) statements() (all []string) {
 
 // Statements returns the known SQL for a step of a cluster with the properties of a node, which can be nil.
 func Statements(home *Home, from, to Release) []string {
-	return transition{Deployment: Deployment{Home: home}, from: from, to: to, variables: map[string]bool{}}.statements()
+	return Deployment{Home: home}.firstSteps(from, to)[0].statements()
 }
 
 // RollbackFindings returns what is known about the rollback of a step. The other rules are for a version that is new to the deployment.

@@ -24,6 +24,7 @@ const tableName = `(?:[^ (]+\.)?(\w+)`
 
 var (
 	createTable = regexp.MustCompile(`create (?:or replace )?table (?:if not exists )?` + tableName + ` ?(\(.*)`)
+	tableStart  = regexp.MustCompile(`\bcreate\stable\s`)
 	createKey   = regexp.MustCompile(`^create unique index (.+?) on (?:only )?` + tableName + `[^(]*(\(.*)`)
 	alterTable  = regexp.MustCompile(`^alter table (?:if exists )?(?:only )?` + tableName + ` (.*)`)
 	alteration  = regexp.MustCompile(`^(add|modify|change|drop) (?:column )?(?:if (?:not )?exists )?(.+)`)
@@ -45,7 +46,14 @@ func ReadSchema(path string) (map[string]string, error) {
 		return nil, err
 	}
 
+	if decoder := inputfile.UTF16(dump); decoder != nil {
+		dump, _ = decoder.Bytes(dump) // it replaces damaged characters
+	}
+
 	tables, databases := readDump(dump)
+	if endsEarly(dump, tables) {
+		return nil, fmt.Errorf("%s: expected a whole dump, found that it ends early: run mysqldump again, and check its exit code", path)
+	}
 	if other := otherNacosDatabase(tables, databases); other != "" {
 		return nil, fmt.Errorf("%s: expected one database of Nacos, found several with different tables, such as %q: dump only the database of this cluster",
 			path, plaintext.Cut(other, 64))
@@ -54,6 +62,21 @@ func ReadSchema(path string) (map[string]string, error) {
 		return nil, fmt.Errorf("%s: %s; found %d other tables", path, expected, len(tables))
 	}
 	return tables, nil
+}
+
+var (
+	dumpHead = regexp.MustCompile(`--\s+(MySQL|MariaDB|PostgreSQL\s+database)\s+dump\b`)
+	dumpEnd  = regexp.MustCompile(`(?i)--\s+(PostgreSQL\s+database\s+)?dump\s+complete`)
+)
+
+// endsEarly reports whether a dump has its first comment without its last, or ends inside a table.
+func endsEarly(dump []byte, tables map[string]string) bool {
+	const headSize, endSize = inputfile.KiB, inputfile.MiB // people append statements of their own
+	lacksEnd := dumpHead.Match(dump[:min(len(dump), headSize)]) && !dumpEnd.Match(dump[max(0, len(dump)-endSize):])
+
+	return lacksEnd || slices.ContainsFunc(slices.Collect(maps.Values(tables)), func(definition string) bool {
+		return strings.Count(definition, "(") > strings.Count(definition, ")")
+	})
 }
 
 // otherNacosDatabase returns the name of a database of Nacos for which a verdict on the chosen tables would not hold, or "".
@@ -97,7 +120,10 @@ func readDump(dump []byte) (chosen map[string]string, databases map[string]map[s
 			current = databases[found[1]]
 		}
 
-		applyStatement(current, text)
+		// SHOW CREATE TABLE ends no statement with a semicolon.
+		for part := range strings.SplitSeq(tableStart.ReplaceAllString(text, ";$0"), ";") {
+			applyStatement(current, part)
+		}
 		if current["config_info"] != "" || (chosen["config_info"] == "" && len(current) > 0) {
 			chosen = current
 		}
@@ -107,6 +133,7 @@ func readDump(dump []byte) (chosen map[string]string, databases map[string]map[s
 }
 
 func normalized(statement []byte) string {
+	statement = bytes.ReplaceAll(statement, []byte(`\n`), []byte(" ")) // as mysql writes a line break to a file
 	return string(bytes.Join(bytes.Fields(bytes.ToLower(statement)), []byte(" ")))
 }
 
@@ -178,8 +205,7 @@ func statements(sql []byte) iter.Seq[[]byte] {
 					continue
 				}
 			case c == '#' || (c == '-' && bytes.HasPrefix(rest, []byte("-"))):
-				comment, _, _ := bytes.Cut(rest, []byte("\n"))
-				rest = rest[len(comment):]
+				rest = bytes.TrimLeftFunc(rest, func(r rune) bool { return r != '\n' && r != '\r' })
 			case c == ';':
 				if !yield(statement) {
 					return

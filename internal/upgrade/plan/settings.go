@@ -2,12 +2,11 @@ package plan
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/deployment"
 )
 
 // Verdict says what a step does to a setting.
@@ -78,37 +77,45 @@ func (u transition) judgeSettings() (all []Setting) {
 	}
 
 	isSet := map[string]bool{}
-	for _, name := range slices.Sorted(maps.Keys(u.Home.Properties)) {
+	for _, name := range u.after.OwnNames() {
 		row, isKnown := upgrade.FindProperty(name)
 		isSet[row.Name] = true
+
 		switch {
-		case !isKnown && u.dropsFileOf(name):
-			s := unknownSetting(name, u.Home.Properties[name], u.Home.files[name])
-			s.Verdict = NoLongerRead
-			all = append(all, s.raises(isDropped, yes))
 		case !isKnown:
-			all = append(all, unknownSetting(name, u.Home.Properties[name], u.Home.files[name]))
+			all = append(all, u.judgeUnknown(u.after.Value(name)))
 		case !u.corrected[name]:
 			v := u.property(name)
-			all = append(all, u.judgeProperty(row, v).of(row, v, u.Home.files[name]))
+			all = append(all, u.judgeProperty(row, v).of(row, v, v.file))
 		}
 	}
-
-	for _, each := range u.Home.environment {
-		row, _ := upgrade.FindVariable(each.name, u.to.inTable())
-		isSet[row.Name] = isSet[row.Name] || u.property(row.Name).isSet
-		if !u.corrected[each.name] {
-			all = append(all, u.judgeVariable(each))
-		}
-	}
+	all = append(all, u.judgeVariables()...)
 
 	for _, row := range upgrade.Settings() {
-		if s, changes := u.judgeDefault(row); changes && !isSet[row.Name] && !u.corrected[row.Name] {
-			all = append(all, s.of(row, u.property(row.Name), ""))
+		s, changes := u.judgeDefault(row)
+		if !changes || isSet[row.Name] || u.corrected[row.Name] {
+			continue
+		}
+		if v := u.property(row.Name); !v.isChosen {
+			all = append(all, s.of(row, v, ""))
 		}
 	}
-
 	return all
+}
+
+func (u transition) judgeUnknown(v deployment.Value) Setting {
+	s := unknownSetting(v.Name, v.Text, strings.TrimPrefix(v.Place, deployment.MainFile))
+	if !u.drops(v.Place) {
+		return s
+	}
+
+	s.Verdict = NoLongerRead
+	return s.raises(isDropped, yes)
+}
+
+// drops reports whether the new image no longer reads a file.
+func (u transition) drops(file string) bool {
+	return file == upgrade.CustomProperties && !upgrade.ImagesWithCustomProperties.Contain(u.to.inTable())
 }
 
 // unknownSetting hides a line with a single word, which can be the rest of a secret.
@@ -160,11 +167,11 @@ func (u transition) useBefore(row upgrade.Setting, v value) use {
 		}
 
 		old := u.property(earlier.Name)
-		if !old.isSet {
+		if !old.isChosen {
 			reading, _ := earlier.In(u.from.inTable())
 			old.raw = reading.Default
 		}
-		if used := u.use(earlier, u.from, old.raw); used.isRead && (old.isSet || !before.isRead) {
+		if used := u.use(earlier, u.from, old.raw); used.isRead && (old.isChosen || !before.isRead) {
 			before = used
 		}
 	}
@@ -173,13 +180,17 @@ func (u transition) useBefore(row upgrade.Setting, v value) use {
 }
 
 func (u transition) judgeProperty(row upgrade.Setting, v value) Setting {
+	if !v.isSet && row.ReadFrom != upgrade.ReadBySpring {
+		return verdict(Unchanged, "no version reads it from a file; give it to Java with -D")
+	}
+
 	s := u.compare(row, u.useBefore(row, v), u.use(row, u.to, v.raw), v)
 	if row.Renamed.IsBetween(u.from.inTable(), u.to.inTable()) {
 		s = u.judgeRename(row, v)
 	}
 
 	// A refusal comes first, because to move that value into another file is not enough.
-	if u.dropsFileOf(v.name) && s.Verdict != Refused {
+	if u.drops(v.file) && s.Verdict != Refused {
 		before := u.use(row, u.from, v.raw)
 		s = verdict(NoLongerRead, "the image of %s does not read this file", u.to)
 		if before.isRead && !before.isDefault {
@@ -263,7 +274,7 @@ func (u transition) judgeRename(row upgrade.Setting, v value) Setting {
 	current := u.property(next.Name)
 	before := u.use(row, u.from, v.raw)
 	after := u.use(next, u.to, v.raw)
-	isCopied := before.isRead && current.text == "" && (v.text != "" || v.doubt != "")
+	isCopied := before.isRead && (current.text == "" || !current.isChosen) && (v.text != "" || v.doubt != "")
 
 	s := verdict(Renamed, "its new name is %s", next.Name)
 	if copied := u.compare(next, before, after, v); isCopied && copied.matters != no {
@@ -289,7 +300,7 @@ func (u transition) judgeRename(row upgrade.Setting, v value) Setting {
 
 func (u transition) judgeDefault(row upgrade.Setting) (s Setting, changes bool) {
 	in := row.In
-	if u.Home != nil && u.Home.hasImageProperties {
+	if u.Home != nil && u.after.Node.HasImageProperties() {
 		in = row.InImage
 	}
 

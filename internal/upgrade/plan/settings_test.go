@@ -3,7 +3,6 @@ package plan
 import (
 	"encoding/base64"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -181,21 +180,21 @@ func TestACertainVariableCanBeAProblem(t *testing.T) {
 	expectPlan(t, withHome(t, "", "a.env", token+key+"\nNACOS_APPLICATION_PORT=8850"), "2.0.4", "3.0.3", "raft-format")
 	expectPlan(t, withHome(t, "", "a.env", token+key+"\nSERVER_PORT=8850"), "2.5.1", "3.0.3", "renamed-property")
 	expectPlan(t, withHome(t, "", "a.env", "EMBEDDED_STORAGE=embedded"), "2.0.4", "2.1.2", "derby")
-	expectPlan(t, withHome(t, "", "a.env", "NACOS_SERVERS=a:8848 a:8849"), "1.4.8", "2.0.4", "raft-format port-conflict")
+	expectPlan(t, withHome(t, "", "a.env", "NACOS_SERVERS=a:8848 a:8849"), "1.4.8", "2.0.4", "data-warmup raft-format port-conflict")
 	expectPlan(t, withHome(t, "server.port={{ port }}"), "2.2.3", "2.5.1", "")
 }
 
 func TestAContainerHasTheDefaultsOfItsImage(t *testing.T) {
 	g := NewWithT(t)
-	home, err := ReadHomeOrEnvironment(directory(t, "nacos.env", "MODE=cluster"))
+	home, err := ReadHome(directory(t, "nacos.env", "MODE=cluster"))
 	g.Expect(err).To(Succeed())
 	expectPlan(t, Deployment{Home: home}, "2.2.3", "2.5.1", "", `connectionTimeout: from "3000" to "30000"`)
-	expectPlan(t, Deployment{Home: home}, "2.5.1", "3.2.2", "token-secret server-identity",
+	expectPlan(t, Deployment{Home: home}, "2.5.1", "3.2.2", "image-variables token-secret server-identity",
 		`accesslog.enabled: from "false" to "true"`, "!nacos.core.auth.enabled: from", "!Nacos 2.0 serves")
 	expectPlan(t, withHome(t, "", "a.env", "DB_POOL_CONNECTION_TIMEOUT=9000"), "2.2.3", "2.5.1", "", "!connectionTimeout: from")
 
-	g.Expect(ReadHomeOrEnvironment(directory(t, "nacos.env", "MODE=cluster", "application.properties", ""))).Error().To(HaveOccurred())
-	g.Expect(ReadHomeOrEnvironment(t.TempDir())).Error().To(HaveOccurred())
+	g.Expect(ReadHome(directory(t, "nacos.env", "MODE=cluster", "application.properties", ""))).Error().To(HaveOccurred())
+	g.Expect(ReadHome(t.TempDir())).Error().To(HaveOccurred())
 }
 
 func TestAPlanWithoutProblemsFitsOneScreen(t *testing.T) {
@@ -203,15 +202,4 @@ func TestAPlanWithoutProblemsFitsOneScreen(t *testing.T) {
 	p := NewPlan(d, mustParse(t, "1.4.8"), mustParse(t, "2.5.1"))
 	p.TakeRunbook()
 	NewWithT(t).Expect(strings.Count(p.ShortText(), "\n")).To(BeNumerically("<=", screenLines), p.ShortText())
-}
-
-func TestAnAssignmentKeepsItsValue(t *testing.T) {
-	random := rand.New(rand.NewPCG(1, 2))
-	pick := func(choices ...string) string { return choices[random.IntN(len(choices))] }
-	for range 500 {
-		text := "a" + pick("", "=", "#", " b", "/+", "&c=d") + pick("", "==", "é")
-		quote := pick("", `"`, "'")
-		line := pick("", "export ") + "NAME=" + quote + text + quote + pick("", " # a 'comment'")
-		NewWithT(t).Expect(strings.Join(assignment.FindStringSubmatch(line)[2:], "")).To(Equal(text), line)
-	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/deployment"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
 )
 
@@ -15,13 +16,55 @@ func (p *Plan) heading() string {
 		text += fmt.Sprintf(" through %s", s.From)
 	}
 
-	return fmt.Sprintf("%s to %s\n%s\n", text, p.Steps[len(p.Steps)-1].To, p.verdict())
+	var b strings.Builder
+	fmt.Fprintf(&b, "%s to %s\n%s\n", text, p.Steps[len(p.Steps)-1].To, p.verdict())
+
+	if facts := p.Steps[0].Old; facts != nil {
+		writeItems(&b, "now", describeFacts(*facts))
+	}
+	if len(p.Unresolved) > 0 {
+		writeItems(&b, "unknown", "Not resolved: "+strings.Join(p.Unresolved, "; ")+".")
+	}
+	return b.String()
+}
+
+func describeFacts(facts deployment.Facts) string {
+	var parts []string
+	for _, f := range facts.All() {
+		if f.DependsOn != "" {
+			f.Value = "unknown"
+		}
+		parts = append(parts, f.Name+": "+plaintext.Cut(f.Value, 45))
+	}
+	return strings.Join(parts, "; ")
 }
 
 // ShortText returns one screen for a plan without problems: the notes, and what was not examined.
-func (p *Plan) ShortText() string {
-	var b strings.Builder
-	b.WriteString(p.heading() + "\n")
+func (p *Plan) ShortText() (text string) {
+	for _, form := range []brevity{withList, withParagraph, withCutItems, withFewNotes} {
+		text = p.shortText(form)
+		if strings.Count(text, "\n") <= screenLines {
+			break
+		}
+	}
+	return text
+}
+
+// brevity says how much a short plan leaves to --verbose. Each form is shorter than the form before it.
+type brevity int
+
+const (
+	withList      brevity = iota
+	withParagraph         // for what was not examined
+	withCutItems          // one line for each note, and no advice on what was not examined
+	withFewNotes
+)
+
+// lineLength is the room for an item on one line.
+const lineLength = 126
+
+func (p *Plan) shortNotes(form brevity) []string {
+	const few = 6
 
 	var notes []string
 	uncertain := 0
@@ -34,11 +77,55 @@ func (p *Plan) ShortText() string {
 			notes = append(notes, f.Title)
 		}
 	}
+	for i, note := range notes {
+		if form >= withCutItems {
+			notes[i] = plaintext.Cut(note, lineLength)
+		}
+	}
+	if form == withFewNotes && len(notes) > few {
+		notes = append(notes[:few], fmt.Sprintf("Further notes: %d.", len(notes)-few))
+	}
+
 	if uncertain > 0 {
 		notes = append(notes, fmt.Sprintf("Further notes depend on what was not examined, and can be problems for you: %d.", uncertain))
 	}
 
-	writeItems(&b, string(finding.Note), notes...)
+	return notes
+}
+
+// summarize returns one item with the first ids, or no item.
+func summarize(what string, entries []Entry, most int) []string {
+	if len(entries) == 0 {
+		return nil
+	}
+
+	var ids []string
+	for _, e := range entries {
+		ids = append(ids, e.ID)
+	}
+	return []string{what + ": " + plaintext.List(ids, ", ", most)}
+}
+
+func (p *Plan) writeCatalogue(b *strings.Builder) {
+	writeItems(b, "changes", summarize("Core requirements", p.Changes, 2)...)
+	writeItems(b, "defects", summarize("New to you", p.Defects, 3)...)
+}
+
+func (p *Plan) explainCatalogue(b *strings.Builder) {
+	for _, e := range p.Changes {
+		writeItems(b, "change", e.ID+": "+e.Text)
+	}
+	for _, e := range p.Defects {
+		writeItems(b, "defect", e.ID+": "+e.Text)
+	}
+}
+
+func (p *Plan) shortText(form brevity) string {
+	var b strings.Builder
+	b.WriteString(p.heading() + "\n")
+
+	writeItems(&b, string(finding.Note), p.shortNotes(form)...)
+	p.writeCatalogue(&b)
 	writeItems(&b, "settings", p.summarizeSettings()...)
 	if p.Move != "" {
 		writeItems(&b, "instead", shortMoveAdvice)
@@ -48,30 +135,43 @@ func (p *Plan) ShortText() string {
 		b.WriteString("Not every step was rehearsed on real servers with these versions and this setup.\n")
 	}
 
-	var list strings.Builder
-	writeItems(&list, "       -", p.NotExamined...)
+	p.writeNotExamined(&b, form)
+	return b.String() + p.conclusion() + "\nAll notes with what to do, and the steps: --verbose\n"
+}
 
-	end := p.conclusion() + "\nAll notes with what to do, and the steps: --verbose\n"
-	text := b.String() + "\nNot examined\n" + list.String() + "\n" + end
-	if strings.Count(text, "\n") <= screenLines {
-		return text
+func (p *Plan) writeNotExamined(b *strings.Builder, form brevity) {
+	if form == withList {
+		b.WriteString("\nNot examined\n")
+		writeItems(b, "       -", p.NotExamined...)
+		b.WriteString("\n")
+		return
 	}
 
-	// A paragraph is shorter than the list.
 	var items []string
 	for _, item := range p.NotExamined {
+		if form >= withCutItems {
+			item, _, _ = strings.Cut(item, ":")
+		}
 		items = append(items, plaintext.Cut(item, 200))
 	}
-	writeItems(&b, "Not examined:", strings.Join(items, " | "))
 
-	return b.String() + end
+	text := strings.Join(items, " | ")
+	if form == withFewNotes {
+		text = plaintext.Cut(text, lineLength-10)
+	}
+	writeItems(b, "Not examined:", text)
 }
 
 // screenLines leaves two lines of a terminal to the command.
 const screenLines = 22
 
 // Text returns a plan of NewPlan for a terminal.
-func (p *Plan) Text() string {
+func (p *Plan) Text() string { return p.text(p.writeCatalogue) }
+
+// VerboseText is Text that explains each changed requirement and each defect.
+func (p *Plan) VerboseText() string { return p.text(p.explainCatalogue) }
+
+func (p *Plan) text(writeCatalogue func(*strings.Builder)) string {
 	var b strings.Builder
 	b.WriteString(p.heading())
 	if p.mustMove() {
@@ -96,7 +196,9 @@ func (p *Plan) Text() string {
 		b.WriteString("\n")
 		writeItems(&b, "instead", p.Move)
 	}
-	fmt.Fprintf(&b, "\nWhat changes for clients: nacos-tck list changes %s %s\n", p.Steps[0].From, p.Steps[len(p.Steps)-1].To)
+	b.WriteString("\n")
+	writeCatalogue(&b)
+	fmt.Fprintf(&b, "What changes for clients: nacos-tck list changes %s %s\n", p.Steps[0].From, p.Steps[len(p.Steps)-1].To)
 	b.WriteString("To measure it between two servers: nacos-tck conformance explore --dist NEW.zip --against OLD.zip\n")
 	b.WriteString("\nNot examined\n")
 	writeItems(&b, "       -", p.NotExamined...)
@@ -114,6 +216,8 @@ func (p *Plan) conclusion() string {
 	}
 
 	switch {
+	case len(problems) == 0 && len(p.Unresolved) > 0:
+		return "The plan is incomplete: what was not resolved can hide problems. Add it to --home, or name the servers with --target."
 	case len(problems) == 0:
 		return "No problem was found in what was examined. Check the notes and the rest by hand, and rehearse the upgrade."
 	case p.mustMove():

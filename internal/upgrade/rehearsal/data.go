@@ -15,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
 
@@ -37,7 +38,7 @@ func ReadData(file string) (Data, error) {
 		s, err := seed.Parse("sample.yaml", sample, nil)
 		return Data{snapshot: snapshot.Snapshot{Seed: s}, isSample: true, Notes: []string{"The data is a sample; --snapshot uses yours."}}, err
 	}
-	s, err := snapshot.Read(file)
+	s, err := plan.ReadData(file)
 	d := Data{snapshot: s}
 	d.omitEphemeral()
 	d.replaceAddresses()
@@ -131,17 +132,17 @@ func (d *Data) prepare(ctx context.Context, c cluster.Cluster, wait time.Duratio
 
 // write goes on after an item that cannot be written, because the rehearsal still says much about the others.
 func (d *Data) write(ctx context.Context, c cluster.Cluster, notify func(string)) (left unwritten, err error) {
-	plan, err := restore.NewPlan(ctx, d.snapshot, c.Nodes(), restore.Options{Progress: notify, IsSimulated: d.isSimulated})
+	restoration, err := restore.NewPlan(ctx, d.snapshot, c.Nodes(), restore.Options{Progress: notify, IsSimulated: d.isSimulated})
 	if err != nil {
 		return left, err
 	}
 	reasons := map[snapshot.Key]string{}
-	for _, s := range plan.Steps {
+	for _, s := range restoration.Steps {
 		if s.Obstacle != "" {
 			reasons[s.Key] = s.Obstacle
 		}
 	}
-	err = plan.Apply(ctx)
+	err = restoration.Apply(ctx)
 	switch unfinished, isOfItems := errors.AsType[*restore.Unfinished](err); {
 	case isOfItems && ctx.Err() == nil:
 		for _, p := range unfinished.Problems {
@@ -155,7 +156,7 @@ func (d *Data) write(ctx context.Context, c cluster.Cluster, notify func(string)
 	case err != nil:
 		return left, err
 	}
-	for _, u := range plan.Diff.UnreadAfter {
+	for _, u := range restoration.Diff.UnreadAfter {
 		left.lines = append(left.lines, "Not written: "+snapshot.DescribeUnread(u)+".")
 	}
 	left.add(reasons)

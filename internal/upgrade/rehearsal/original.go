@@ -3,19 +3,15 @@ package rehearsal
 import (
 	"cmp"
 	"fmt"
-	"maps"
-	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/launch"
-	"github.com/nacos-tck/nacos-tck/internal/launch/dist"
 	"github.com/nacos-tck/nacos-tck/internal/launch/mysql"
-	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
-	"github.com/nacos-tck/nacos-tck/internal/spring"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/deployment"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
@@ -25,21 +21,34 @@ type original struct {
 	// nodes and storage are those of the snapshot.
 	nodes   []seed.Node
 	storage string
-	// home is nil without --home.
+	// home and server are nil without --home.
 	home                      *plan.Home
+	server                    *deployment.Server
 	clientsLogIn, adminsLogIn bool
+	// lacksPlatform is true if the servers of the rehearsal name no platform either.
+	lacksPlatform bool
 }
 
-func newOriginal(s snapshot.Snapshot, home *plan.Home) original {
+// newOriginal takes the first version of the rehearsal, as far as its name shows it, for a deployment without a version.
+func newOriginal(s snapshot.Snapshot, home *plan.Home, firstVersion string) original {
 	o := original{home: home}
 	if about := s.Seed.Snapshot; about != nil {
 		o.nodes = about.Nodes
 		o.storage = about.Storage
 	}
+	if home != nil {
+		node := plan.NodesOf(home)[0]
+		node.Mode = cmp.Or(s.About().Mode, node.Mode)
+		if o.storage == snapshot.EmbeddedStorage {
+			node.Storage = deployment.Embedded
+		}
+		o.server = node.At(cmp.Or(release.Name(s.Version()), node.Version(), firstVersion, upgrade.UsualVersion))
+	}
+
 	var isKnown bool
 	o.clientsLogIn, o.adminsLogIn, isKnown = s.Logins()
 	if !isKnown { // the running servers outrank their files
-		o.clientsLogIn = strings.EqualFold(o.property("nacos.core.auth.enabled"), "true")
+		o.clientsLogIn = o.facts().Authentication.Value == deployment.On
 		o.adminsLogIn = o.clientsLogIn
 	}
 	return o
@@ -47,32 +56,31 @@ func newOriginal(s snapshot.Snapshot, home *plan.Home) original {
 
 func (o original) needsLogin() bool { return o.clientsLogIn || o.adminsLogIn }
 
-// property returns the value of the first of the names that has one.
-func (o original) property(names ...string) string {
-	if o.home == nil {
-		return ""
+// facts is empty without --home.
+func (o original) facts() deployment.Facts {
+	if o.server == nil {
+		return deployment.Facts{}
 	}
-	properties := spring.Properties(o.home.Properties)
-	for _, name := range names {
-		text, _ := properties.Lookup(name)
-		if value, _ := properties.Resolve(text); strings.TrimSpace(value) != "" {
-			return strings.TrimSpace(value)
-		}
-	}
-	return ""
+	return o.server.Facts
 }
 
 // database returns the kind of the external database, or "".
 func (o original) database() string {
-	kind := o.property("nacos.plugin.datasource-dialect.type", "spring.sql.init.platform", "spring.datasource.platform")
-	if kind = strings.ToLower(strings.Trim(kind, `"`)); kind == "derby" {
+	switch kind := o.facts().Storage.Value; kind {
+	case deployment.Embedded:
 		return ""
+	case deployment.Unnamed:
+		return deployment.MySQL
+	default:
+		return kind
 	}
-	return kind
 }
 
 func (o original) contextPath() string {
-	return cmp.Or(o.property("nacos.server.contextPath", "server.servlet.context-path"), "/nacos")
+	if o.server == nil {
+		return "/nacos"
+	}
+	return o.server.ContextPath()
 }
 
 // imitation makes the servers of a rehearsal like the original, where the user has not chosen otherwise.
@@ -88,6 +96,8 @@ func imitate(o original, s target.Spec) imitation {
 	i.copyLogin()
 	i.copyProperties()
 	i.copyStorage()
+	i.leavePlatformUnset()
+	i.compareFacts()
 	if count := len(o.nodes); count > 0 && count != s.Nodes {
 		i.differs("The number of nodes is %d, but %d in the snapshot; --nodes sets it. A single server can lose what a cluster keeps.",
 			s.Nodes, count)
@@ -121,62 +131,13 @@ func (i *imitation) copyLogin() {
 	}
 }
 
-// ofRehearsal matches the properties that the nodes of a rehearsal get from nacos-tck, or that lead to other systems.
-var ofRehearsal = regexp.MustCompile(`(?i)ldap|oidc|tls|ssl|port(\.offset)?$|(dir|path|host|address|ip)$|snowflake|standalone|storage|` +
-	`deployment|^nacos\.console\.|^nacos\.plugin\.auth\.|^nacos\.core\.auth\.(enabled|admin|console|system|server)|secret`)
-
-// canCopy is false for a property with which the rehearsal could reach the systems or files of the original.
-func canCopy(name, value string) bool {
-	isLocation := strings.Contains(value, "://") || strings.HasPrefix(value, "file:")
-	isSecret := len(redact.In(name+"="+value)) > 0
-	return !isLocation && !isSecret && !dist.IsOfInstallation(name) && !ofRehearsal.MatchString(name)
-}
-
-func (i *imitation) copyProperties() {
-	switch {
-	case i.home == nil && i.spec.Kind() == target.Distribution:
-		i.differs("The servers have the shipped properties; --home gives them yours.")
-		return
-	case i.home == nil:
-		return
-	case i.spec.Kind() != target.Distribution:
-		i.differs("The servers do not have the properties of --home: only official distributions get them. An image takes --env.")
-		return
-	}
-	var copied, omitted []string
-	for _, name := range slices.Sorted(maps.Keys(i.home.Properties)) {
-		switch value := i.property(name); {
-		case value == "":
-		case canCopy(name, value):
-			copied = append(copied, name+"="+value)
-		default:
-			omitted = append(omitted, name)
-		}
-	}
-	i.spec.Properties = slices.Concat(copied, i.spec.Properties) // the last one with a name decides
-	if i.spec.ContextPath == "" && !slices.ContainsFunc(i.spec.Properties, isContextPath) {
-		i.spec.ContextPath = i.contextPath()
-	}
-	if system := i.property("nacos.core.auth.system.type"); i.needsLogin() && system != "" && system != "nacos" {
-		i.differs("Your users log in through %s, and here with passwords that Nacos stores.", system)
-	}
-	if len(omitted) > 0 {
-		i.differs("The servers have %d properties of --home, but not those for your addresses, files, database and login: %s.",
-			len(copied), strings.Join(omitted, ", "))
-	}
-}
-
-func isContextPath(property string) bool {
-	return strings.Contains(spring.Canonical(property), "contextpath=")
-}
-
 // copyStorage takes an external database for MySQL, unless the properties name another kind.
 func (i *imitation) copyStorage() {
 	database := i.database()
 	hasDatabase := i.spec.MySQL != "" || i.spec.NamesDatabase()
 
 	switch { // the running servers outrank their files
-	case i.storage == snapshot.EmbeddedStorage:
+	case i.storage == snapshot.EmbeddedStorage || (i.storage == "" && i.facts().Storage.Is(deployment.Embedded)):
 		if hasDatabase {
 			i.differs("Your servers use embedded storage, and these a database, which upgrades differently.")
 		}

@@ -1,6 +1,8 @@
 package rehearsal
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -30,7 +32,7 @@ func TestARehearsalGetsNoPropertyThatLeadsToTheOriginal(t *testing.T) {
 		"server.tomcat.basedir":                         "/opt/nacos/work",
 		"my.plugin.endpoint":                            "https://audit.example",
 	}}
-	like := imitate(newOriginal(snapshot.Snapshot{}, home), target.Spec{Dist: "nacos.zip", Properties: []string{"mine=1"}})
+	like := imitate(newOriginal(snapshot.Snapshot{}, home, ""), target.Spec{Dist: "nacos.zip", Properties: []string{"mine=1"}})
 	g.Expect(like.spec.Properties).To(Equal([]string{"nacos.core.auth.caching.enabled=false", "nacos.naming.expireInstance=false", "mine=1"}))
 	g.Expect(like.spec.ContextPath).To(Equal("/registry"))
 	g.Expect(strings.Join(like.differences, " ")).To(And(ContainSubstring("my.plugin.endpoint"), Not(ContainSubstring("hunter2"))))
@@ -53,7 +55,7 @@ func TestARehearsalHasTheLoginOfTheSnapshotOrSaysSo(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			s := snapshot.Snapshot{Seed: seed.Seed{Snapshot: &seed.Snapshot{Anonymous: c.anonymous}}}
-			like := imitate(newOriginal(s, nil), c.spec)
+			like := imitate(newOriginal(s, nil, ""), c.spec)
 			g.Expect(like.spec.User).To(Equal(c.user))
 			g.Expect(strings.Join(like.spec.Properties, " ")).To(Equal(c.property))
 			g.Expect(strings.Join(like.differences, " ")).To(ContainSubstring(c.says))
@@ -84,7 +86,7 @@ func TestARehearsalHasTheStorageOfTheSnapshotOrSaysSo(t *testing.T) {
 			g := NewWithT(t)
 			s := snapshot.Snapshot{Seed: seed.Seed{Snapshot: &seed.Snapshot{Storage: c.storage, Nodes: make([]seed.Node, 1)}}}
 
-			like := imitate(newOriginal(s, nil), c.spec)
+			like := imitate(newOriginal(s, nil, ""), c.spec)
 
 			said := strings.Join(like.differences, " ")
 			g.Expect(like.spec.MySQL).To(Equal(c.mysql))
@@ -92,4 +94,34 @@ func TestARehearsalHasTheStorageOfTheSnapshotOrSaysSo(t *testing.T) {
 			g.Expect(strings.Contains(said, "storage") || strings.Contains(said, "database")).To(Equal(c.says != ""), said)
 		})
 	}
+}
+
+func TestARehearsalOfAContainer(t *testing.T) {
+	g := NewWithT(t)
+	file := filepath.Join(t.TempDir(), "compose.yaml")
+	g.Expect(os.WriteFile(file, []byte(`services:
+  a:
+    image: nacos/nacos-server:v2.0.4
+    environment:
+      MYSQL_SERVICE_HOST: production
+      NACOS_SERVERS: production:8848
+      NACOS_AUTH_ENABLE: true
+      NACOS_AUTH_CACHE_ENABLE: true
+      NACOS_NAMING_SERVICE_METADATA_LENGTH: 9000
+      JAVA_OPT: -javaagent:production -Dmy.peer=production -Dnacos.config.retention.days=$${MYSQL_SERVICE_HOST}
+`), 0o600)).To(Succeed())
+	home, err := plan.ReadHome(file)
+	g.Expect(err).To(Succeed())
+	o := newOriginal(snapshot.Snapshot{}, home, "")
+
+	like := imitate(o, target.Spec{Dist: "a.zip", MySQL: "start", Nodes: 3})
+	g.Expect(like.spec.Properties).To(ConsistOf("nacos.core.auth.caching.enabled=true", "spring.datasource.platform=", "spring.sql.init.platform="))
+	g.Expect(like.spec.JVMOptions).To(ConsistOf("-Dnacos.naming.service.metadata.length=9000"))
+	g.Expect(strings.Join(like.differences, " ")).To(And(MatchRegexp("my.peer.*JAVA_OPT.*NACOS_SERVERS"), Not(ContainSubstring("production"))))
+	g.Expect(like.hiddenProblems("2.0.4", "2.5.1")).To(ConsistOf(ContainSubstring("NACOS_AUTH_TOKEN"), ContainSubstring("NACOS_AUTH_IDENTITY_KEY")))
+
+	// A single server needs the platform to use a database at all.
+	like = imitate(o, target.Spec{Image: "nacos:1", MySQL: "start", Nodes: 1})
+	g.Expect(like.spec.Env).To(Equal(map[string]string{"NACOS_AUTH_CACHE_ENABLE": "true", "NACOS_NAMING_SERVICE_METADATA_LENGTH": "9000"}))
+	g.Expect(like.hiddenProblems("2.0.4", "2.5.1")).To(ContainElement(ContainSubstring("no platform")))
 }

@@ -5,9 +5,12 @@ package rehearsal
 import (
 	"context"
 	"fmt"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
@@ -22,7 +25,7 @@ type Options struct {
 	Rollback bool
 	// Snapshot is the file with the data of the user, or "" for a sample.
 	Snapshot string
-	// Home is the directory of one of the user's nodes, or "".
+	// Home is what plan.ReadHome takes, or "".
 	Home string
 	// Notify gets each line of progress.
 	Notify func(string)
@@ -74,12 +77,14 @@ func New(s target.Spec, o Options) (*Rehearsal, error) {
 		}
 	}
 
-	like := imitate(newOriginal(data.snapshot, home), s)
+	like := imitate(newOriginal(data.snapshot, home, versionInName.FindString(filepath.Base(o.Versions[0]))), s)
 	return &Rehearsal{
 		Spec: like.spec, Steps: steps, notify: o.Notify, began: time.Now(),
 		data: data, original: like.original, differences: slices.Concat(like.differences, data.Notes),
 	}, nil
 }
+
+var versionInName = regexp.MustCompile(`\d\.\d+(\.\d+)*`)
 
 // NeedsLogin reports whether the deployment of the user has authentication on.
 func (r *Rehearsal) NeedsLogin() bool { return r.original.needsLogin() }
@@ -100,6 +105,8 @@ func (r *Rehearsal) Prepare(ctx context.Context, servers *target.Servers) error 
 		r.differences = append(r.differences, difference)
 	}
 
+	r.warnOfSettings(nodes[0].Version, servers.Path)
+
 	left, err := r.data.prepare(ctx, servers.Cluster, r.Spec.Wait, r.notify)
 	if err != nil {
 		return err
@@ -109,6 +116,22 @@ func (r *Rehearsal) Prepare(ctx context.Context, servers *target.Servers) error 
 
 	r.runbook = r.newRunbook(ctx, nodes, servers.Path)
 	return nil
+}
+
+// warnOfSettings says what the servers have and the user lacks, for each version of the path.
+func (r *Rehearsal) warnOfSettings(from string, path []cluster.UpgradeStep) {
+	if r.original.lacksPlatform {
+		r.notify("like your deployment, the servers name no platform of the database, without which Nacos 2.2 and later do not start")
+	}
+
+	for _, step := range path {
+		for _, line := range r.original.hiddenProblems(from, step.Version) {
+			if !slices.Contains(r.differences, line) {
+				r.notify("unlike your deployment: " + line)
+				r.differences = append(r.differences, line)
+			}
+		}
+	}
 }
 
 // Unwritten counts the items of the snapshot that the old servers lack. It is "" if they have all items.

@@ -65,7 +65,7 @@ func (h hop) replaceContainers() *step {
 
 	// The trial takes a minute, so the checks come before it and after it. A Raft snapshot would hide the writes of the preparation.
 	stop := s.define(h.function("stop_old"),
-		h.requireBackups(when(len(h.Schema) > 0, h.name("schema"))),
+		h.requireBackups(when(h.hasSchemaStep(), h.name("schema"))),
 		check,
 		fmt.Sprintf(`can_save_data "before-%d.$NODE.tar"`, h.number),
 		when(h.Platform == StatefulSet, "keeps_data"+when(h.IsCluster, " in-cluster")),
@@ -73,6 +73,7 @@ func (h hop) replaceContainers() *step {
 		`define_node "$NEW"`+when(h.javaOptions() != "", " "+shellWord(h.javaOptions())),
 		when(h.needsSecrets(), "check_variables "+h.name("secrets")),
 		when(h.startsAskingAdmins(), "check_admin_variable"),
+		h.recheck(""),
 		fmt.Sprintf("try_image %s %s %d", h.newVersion, portProperty(h.To), h.number),
 		check,
 		when(h.needsPreparation(), "prepare_cluster "+h.newVersion),

@@ -96,6 +96,7 @@ func TestContainersGoForwardAndBothWaysBack(t *testing.T) {
 		c.follow(c.blocks.Forward(1).In("back up"))
 
 		// A failure ends the command, and the next paste goes on where it has stopped.
+		c.stops("SETTINGS=wrong\n"+replace, "has the problems above")
 		c.stops("TRIAL=fails\n"+replace, "The trial has not started")
 		c.Expect(filepath.Join(c.dir, "nodes/a/running")).To(BeAnExistingFile())
 		c.stops("FULL=a\n"+replace, "is unchanged, but was not saved")

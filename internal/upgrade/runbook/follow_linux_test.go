@@ -286,9 +286,9 @@ func TestNoNodeIsStoppedBeforeItsSuccessorHasStarted(t *testing.T) {
 }
 
 func TestAProfileIsCarriedOverAndNoServerStartsWithIt(t *testing.T) {
-	const profile = "conf/application-default.properties"
+	const profile = "conf/application-standalone.properties"
 	c := newCluster(t, "dash", singleServer, "2.4.3", "2.5.1")
-	c.write(c.file(0, "2.4.3", profile), "server.tomcat.basedir=")
+	c.write(c.file(0, "2.4.3", profile), "nacos.cmdb.dumpTaskInterval=1h")
 	c.enter(0, "prepare_node_1")
 	c.refuses(0, command("try_start 2.5.1 server.port"), "does not work with the settings above")
 
@@ -383,5 +383,23 @@ func TestAFailedStartCanBeRepeatedOrTakenBack(t *testing.T) {
 	c.refuses(0, c.Blocks.Forward(1).In("Restart")[0], "has not been verified")
 	c.Expect(c.read(c.dir + "/disk/history")).To(Equal("start 2.4.3\nstop 2.4.3\n"))
 
+	c.follow(c.Blocks.BackWithCurrentData(1))
+}
+
+func TestNoNodeIsStoppedWhileAProblemRemains(t *testing.T) {
+	const profile = "conf/application-standalone.properties"
+	c := newCluster(t, "dash", singleServer, "2.0.4", "2.5.1")
+	c.write(c.file(0, "2.0.4", profile), "server.tomcat.basedir=\rspring.datasource.platform=mysql\rnacos.core.auth.default.token.expire.seconds=60")
+
+	c.set(0, operator.Variables{"RECHECK": "real"})
+	c.stops(0, command("back_up_1"), "ALTER TABLE config_info ADD COLUMN encrypted_data_key")
+	c.refuses(0, command("upgrade_node_1"), "1-schema has not been verified")
+
+	c.enter(0, "verified 1-schema && prepare_node_1")
+	c.Expect(c.read(c.file(0, "2.5.1", profile))).To(And(ContainSubstring("plugin.nacos.token.expire.seconds=60"), Not(ContainSubstring("basedir"))))
+	c.refuses(0, command("upgrade_node_1"), "The database is not ready") // the settings have passed
+
+	c.write(c.file(0, "2.5.1", profile), "")
+	c.refuses(0, command("upgrade_node_1"), "storage: mysql in 2.0.4, and embedded in 2.5.1")
 	c.follow(c.Blocks.BackWithCurrentData(1))
 }

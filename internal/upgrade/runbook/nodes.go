@@ -59,10 +59,11 @@ func (h hop) replace() *step {
 
 	// The trial takes a minute, so the checks come before it and after it. A Raft snapshot would hide the writes of the preparation.
 	stop := s.define(h.function("stop_old"),
-		h.requireBackups(when(len(h.Schema) > 0, h.name("schema"))),
+		h.requireBackups(when(h.hasSchemaStep(), h.name("schema"))),
 		prepare,
 		check,
 		"check_heap",
+		h.recheck(when(h.leaves1x(), upgrade.OptionsToLeave1x)),
 		"adopt_user",
 		"try_start "+h.newVersion+" "+portProperty(h.To),
 		check,

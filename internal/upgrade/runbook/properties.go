@@ -2,6 +2,7 @@ package runbook
 
 import (
 	"cmp"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
@@ -9,13 +10,18 @@ import (
 
 // prepareNode adds what to know about properties to a step, and returns the function that carries them over and checks them.
 func (h hop) prepareNode(s *step) string {
+	rename := ""
+	if renames := h.renames(); len(renames) > 0 {
+		rename = s.define(h.function("rename_properties"), renames...)
+	}
+
 	carryOver := s.define(h.function("carry_over"),
 		"is_unused",
 		"draft_properties",
-		chain(h.renames()...),
+		rename,
 		when(h.leaves1x() && upgrade.NeedsFrom1xProperty(h.To), "set_property "+upgrade.From1xProperty+" true"),
 		"install_properties",
-		"copy_profiles",
+		strings.TrimSpace("copy_profiles "+rename),
 		when(h.IsCluster, "copy_members"),
 		"verified_on_node "+h.name("properties"))
 

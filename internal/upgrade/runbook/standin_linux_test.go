@@ -20,6 +20,7 @@ import (
 	"github.com/magiconair/properties"
 
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -35,7 +36,24 @@ func TestMain(m *testing.M) {
 		}
 		return
 	}
+	if slices.Contains(os.Args, "--recheck") {
+		recheck(os.Args[4], os.Args[6], os.Args[8:])
+		return
+	}
 	os.Exit(m.Run())
+}
+
+func recheck(from, to string, schemaFlag []string) {
+	var schema map[string]string
+	if len(schemaFlag) > 0 {
+		schema, _ = plan.ReadSchema(schemaFlag[1])
+	}
+
+	older, _ := plan.ParseRelease(from)
+	newer, _ := plan.ParseRelease(to)
+	if passes, err := runbook.Recheck(os.Stdout, os.Stdin, schema, older, newer); !passes {
+		log.Fatal(err)
+	}
 }
 
 const (

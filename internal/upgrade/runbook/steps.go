@@ -30,7 +30,7 @@ func (h hop) backUp() *step {
 	s.say("The command checks the plan on your servers; read its notes. It saves %s. %s", h.describeBackups(), strings.Join(nonEmpty(
 		"These files have your secrets.",
 		when(h.mustCloseDoubleWrite(), "It closes double write, which ends a rollback to 1.x with the current data."),
-		when(len(h.Schema) > 0, "It then runs the statements of `schema.sql`, while the old nodes keep running."),
+		when(len(h.Schema) > 0, "It then runs the statements of `schema.sql`, while the old nodes keep running, and checks the tables again."),
 		when(h.Platform == Distributions, "The folder `$OLD` of each node stays as it is, and is the backup of its files.")), " "))
 
 	snapshot := s.define(h.function("snapshot"),
@@ -44,11 +44,11 @@ func (h hop) backUp() *step {
 	if h.HasDatabase {
 		dump = s.define(h.function("dump"), "dump_database "+h.dumpFile()+" check_dump", "verified "+h.name("dump"))
 	}
-	if len(h.Schema) > 0 {
+	if h.hasSchemaStep() {
 		schema = s.define(h.function("change_tables"),
 			h.requireBackups(),
-			"check_dump "+h.dumpFile(),
-			fmt.Sprintf("apply_schema %d %d", h.number, len(h.Schema)),
+			when(len(h.Schema) > 0, chain("check_dump "+h.dumpFile(), fmt.Sprintf("apply_schema %d %d", h.number, len(h.Schema)))),
+			h.checkTables(),
 			"verified "+h.name("schema"))
 	}
 

@@ -7,6 +7,7 @@ import (
 	"io"
 	"maps"
 	"math/big"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/spring"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/deployment"
 )
 
 // WriteTrialSettings reads what a node will start with, as the functions of a runbook print it, and writes the properties for the trial
@@ -70,24 +72,36 @@ var (
 // localSettings returns the properties of the trial, and the names of all other settings.
 func (n *nextNode) localSettings() (local spring.Properties, leftOut []string) {
 	local = spring.Properties{}
-	leftOut = slices.Clone(n.unreadFiles)
-	for name := range n.properties {
-		if value, isLocal := n.localValue(name); isLocal {
-			local[name] = value
-		} else {
+	isUsed := map[string]bool{}
+
+	for _, name := range n.server.AllNames() {
+		v := n.server.Value(name)
+		if !v.IsLocal() || !v.IsSet() {
 			leftOut = append(leftOut, name)
+			continue
+		}
+
+		local[name] = v.Text
+		if setting, _ := upgrade.FindProperty(name); setting.IsSecret {
+			local[name] = strings.Map(randomOfKind, v.Text)
+		}
+		for _, variable := range v.Variables {
+			isUsed[variable] = true
 		}
 	}
 
-	for name := range n.variables {
-		if serverVariable.MatchString(name) && !n.isUsed[name] && !strings.HasPrefix(name, "NACOS_TCK_") {
+	for name, v := range n.server.Node.Variables {
+		if serverVariable.MatchString(name) && !isUsed[name] && !v.IsImplicit && !strings.HasPrefix(name, "NACOS_TCK_") {
 			leftOut = append(leftOut, name)
 		}
+	}
+	for _, file := range n.server.UnusedFiles() {
+		leftOut = append(leftOut, path.Base(file))
 	}
 
 	for i, name := range leftOut {
-		text, isProperty := n.properties[name]
-		isLoneWord := isProperty && !strings.Contains(name, ".") && strings.Trim(text, "= ") == ""
+		v := n.server.Value(name)
+		isLoneWord := v.Origin == deployment.FromFile && !strings.Contains(name, ".") && strings.Trim(v.Text, "= ") == ""
 		if isLoneWord || !printableName.MatchString(name) {
 			leftOut[i] = "(a name that can be part of a secret)"
 		}
@@ -97,47 +111,21 @@ func (n *nextNode) localSettings() (local spring.Properties, leftOut []string) {
 	return local, slices.Compact(leftOut)
 }
 
-// localValue replaces the placeholders. A value is not local if they bring in a secret or a setting that is not local.
-func (n *nextNode) localValue(name string) (string, bool) {
-	setting, _ := upgrade.FindSetting(name)
-	if !setting.IsLocal {
-		return "", false
-	}
-
-	isLocal := true
-	value, missing := spring.ResolveWith(func(other string) (string, bool) {
-		source, isKnown := upgrade.FindSetting(other)
-		if isKnown && !setting.IsSecret && (source.IsSecret || !source.IsLocal) {
-			isLocal = false
-		} else {
-			n.isUsed[other] = true
-		}
-
-		return n.lookup(other)
-	}, n.properties[name])
-
-	if setting.IsSecret {
-		value = strings.Map(randomOfKind, value)
-	}
-
-	return value, isLocal && len(missing) == 0
-}
-
-// refusedLines judges with the table what the trial cannot prove. No command corrects a mounted file, a profile or a variable.
+// refusedLines judges with the table what the trial cannot prove. No command corrects a mounted file or a variable.
 func (n *nextNode) refusedLines(version string) (lines []string) {
-	for _, name := range slices.Sorted(maps.Keys(n.properties)) {
+	for _, name := range n.server.AllNames() {
 		setting, isKnown := upgrade.FindProperty(name)
-		text, missing := spring.ResolveWith(n.lookup, n.properties[name])
+		v := n.server.Value(name)
 		isOverridden := setting.OverriddenBy != "" && n.value(setting.OverriddenBy, "") != ""
-		if !isKnown || setting.IsLocal || isOverridden || len(missing) > 0 {
+		if !isKnown || setting.IsLocal || isOverridden || v.IsPartial {
 			continue
 		}
 
 		reading, isRead := setting.In(version)
-		_, isValid := reading.Read(text)
+		_, isValid := reading.Read(v.Text)
 		isAlwaysUsed := isRead && len(reading.If) == 0 && reading.Needs == ""
 		switch {
-		case n.needsNewName(setting, text, version):
+		case n.needsNewName(setting, v.Text, version):
 			lines = append(lines, fmt.Sprintf("#refused %s: rename it to %s", setting.Name, setting.Renamed.To))
 		case isAlwaysUsed && !isValid && reading.Invalid == upgrade.StopsStart:
 			lines = append(lines, fmt.Sprintf("#refused %s: expected %s", setting.Name, reading.Expected()))

@@ -1,6 +1,7 @@
 package runbook
 
 import (
+	"encoding/json"
 	"fmt"
 	"regexp"
 	"slices"
@@ -16,6 +17,28 @@ const (
 	trialServer  = "http://127.0.0.1:8848/nacos"
 	trialConsole = "http://127.0.0.1:8849"
 )
+
+type podContainer struct {
+	Name  string
+	Ports []struct {
+		Name          string
+		ContainerPort int
+	}
+	StartupProbe, LivenessProbe, ReadinessProbe *podProbe
+}
+
+// probedContainer returns the probes and the ports of a container in the spec of a pod.
+func probedContainer(spec, name string) podContainer {
+	var pod struct{ Containers []podContainer }
+	_ = json.Unmarshal([]byte(spec), &pod) // deployment.ReadPod refuses a wrong spec
+
+	for _, c := range pod.Containers {
+		if c.Name == name {
+			return c
+		}
+	}
+	return podContainer{}
+}
 
 type podProbe struct {
 	HTTPGet, TCPSocket *struct {

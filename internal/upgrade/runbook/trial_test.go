@@ -12,6 +12,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/spring"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
 )
 
 const (
@@ -38,9 +39,9 @@ func TestATrialGetsNoSecretAndOnlyLocalSettings(t *testing.T) {
 		}
 	}
 
-	text, _ := settingsFor(g, "2.5.1", mainFile+file+days+"=${db.password}", "SPRING_APPLICATION_JSON=production", "@file/conf/application.yml=")
+	text, _ := settingsFor(g, "2.5.1", mainFile+file+days+"=${db.password}", "SPRING_APPLICATION_JSON=production", "@file/conf/application-other.yml=")
 	g.Expect(text).NotTo(ContainSubstring("production"))
-	g.Expect(text).To(MatchRegexp(`#say Left out.*SPRING_APPLICATION_JSON.*application.yml.*my.setting.*retention.days.*ldap.url`))
+	g.Expect(text).To(MatchRegexp(`#say Left out.*SPRING_APPLICATION_JSON.*application-other.yml.*my.setting.*retention.days.*ldap.url`))
 	g.Expect(WriteTrialSettings(nil, strings.NewReader(mainFile), "2.5.1")).To(MatchError(ContainSubstring("only a part")))
 }
 
@@ -137,5 +138,36 @@ func TestTheTableJudgesWhatTheTrialLeavesOut(t *testing.T) {
 		_, line, _ := strings.Cut(text, "#refused ")
 		name, _, _ := strings.Cut(line, ":")
 		g.Expect(name).To(Equal(c[2]), c[1])
+	}
+}
+
+func TestTheTrialKnowsTheVariablesOfServices(t *testing.T) {
+	g := NewWithT(t)
+	for spec, isRefused := range map[string]bool{
+		`{"containers": [{"name": "a"}]}`:                                                           true,
+		`{"containers": [{"name": "a"}], "enableServiceLinks": false}`:                              false,
+		`{"containers": [{"name": "a", "env": [{"name": "NACOS_CONSOLE_PORT", "value": "8080"}]}]}`: false,
+	} {
+		text, _ := settingsFor(g, "3.2.2", "@running=", "NACOS_CONSOLE_PORT=tcp://127.0.0.1:80", "@name=a", "@statefulset="+spec)
+		g.Expect(strings.Contains(text, "#refused nacos.console.port")).To(Equal(isRefused), spec)
+	}
+}
+
+func TestTheRecheckOfAContainer(t *testing.T) {
+	g := NewWithT(t)
+	from, _ := plan.ParseRelease("2.0.4")
+	to, _ := plan.ParseRelease("2.5.1")
+
+	for variables, problem := range map[string]string{
+		"MYSQL_SERVICE_HOST=db":                                   "no platform",
+		"MYSQL_SERVICE_HOST=db, SPRING_DATASOURCE_PLATFORM=mysql": "",
+		"SPRING_DATASOURCE_PLATFORM=mysql":                        "the address of the database is lost",
+		"MODE=standalone":                                         "mode: cluster in 2.0.4, and standalone",
+	} {
+		records := "@running=\x00MYSQL_SERVICE_HOST=db\x00@name=a\x00@compose=services: {a: {environment: [" + variables + "]}}\x00@end=\x00"
+
+		var out strings.Builder
+		g.Expect(Recheck(&out, strings.NewReader(records), nil, from, to)).To(Equal(problem == ""), variables)
+		g.Expect(out.String()).To(ContainSubstring(problem))
 	}
 }

@@ -13,7 +13,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan/trial"
@@ -22,11 +21,11 @@ import (
 )
 
 type checkFlags struct {
-	target                 cli.TargetFlags
-	from, to, home, schema string
-	snapshot, runbook      string
-	rate                   int
-	json, trialSettings    bool
+	target                       cli.TargetFlags
+	from, to, home, schema       string
+	snapshot, runbook            string
+	rate                         int
+	json, trialSettings, recheck bool
 }
 
 func newCheck() *cobra.Command {
@@ -43,15 +42,15 @@ properties, logs and database, so name these with --home and --schema.
 
 --runbook writes the commands for the plan, without a rehearsal. Problems that the runbook fixes no longer cause exit code 1.`,
 		Example: `  nacos-tck upgrade check --target nacos-0,nacos-1,nacos-2 --to 3.0.3 --home /opt/nacos --schema schema.sql
-  nacos-tck upgrade check --snapshot before.yaml --to 3.2.2
+  nacos-tck upgrade check --snapshot before.yaml --home compose.yaml --to 3.2.2
   nacos-tck upgrade check --from 1.4.8 --to 2.5.1 --runbook upgrade`,
 		Args: help.NoArguments("name the servers with --target, and the new version with --to"),
 		RunE: func(c *cobra.Command, _ []string) error { return f.run(c) },
 	}
 	flags := c.Flags()
 	flags.StringVar(&f.to, "to", "", "new `version`: 3.0.3")
-	flags.StringVar(&f.from, "from", "", "old `version`; default: that of --target or --snapshot")
-	flags.StringVar(&f.home, "home", "", "`directory` of a node, with the conf/application.properties that the new version will get")
+	flags.StringVar(&f.from, "from", "", "old `version`; default: that of --target, --snapshot or the image in --home")
+	flags.StringVar(&f.home, "home", "", "`path` of your settings: the directory of a node, a Compose file, or a Kubernetes manifest")
 	flags.StringVar(&f.schema, "schema", "", "`file` with the tables of the database, from mysqldump --no-data")
 	flags.StringVar(&f.snapshot, "snapshot", "", "`file` of nacos-tck snapshot with the data to try; default: the data of --target")
 	flags.StringVar(&f.runbook, "runbook", "", "write runbook.md with its functions and SQL to a `directory`")
@@ -59,7 +58,8 @@ properties, logs and database, so name these with --home and --schema.
 	help.Alias(flags, "rate", "read-rate")
 	flags.BoolVar(&f.json, "json", false, "print JSON")
 	flags.BoolVar(&f.trialSettings, "trial-settings", false, "for the functions of a runbook: turn the settings on the input into those of a trial")
-	help.Hide(c, "trial-settings")
+	flags.BoolVar(&f.recheck, "recheck", false, "for the functions of a runbook: judge only --schema, or the settings on the input")
+	help.Hide(c, "trial-settings", "recheck")
 	cli.AcceptURLArgument(c)
 	f.target.RegisterURL(c)
 	f.target.RegisterAccess(c)
@@ -74,7 +74,7 @@ func (f *checkFlags) run(c *cobra.Command) error {
 	if f.trialSettings {
 		return exit.Default(reports.ExitUsage, runbook.WriteTrialSettings(c.OutOrStdout(), c.InOrStdin(), to.Exact()))
 	}
-	if f.from+f.snapshot == "" && f.target.IsReference() {
+	if f.from+f.snapshot+f.home == "" && f.target.IsReference() {
 		return exit.Usage("expected the servers (--target), their data (--snapshot) or their version (--from), found neither")
 	}
 	if f.rate < 0 {
@@ -95,13 +95,28 @@ func (f *checkFlags) run(c *cobra.Command) error {
 	} else if d.Data != nil {
 		f.from = cmp.Or(f.from, d.Data.Version())
 	}
+	if f.from == "" && d.Home != nil {
+		f.from = plan.NodesOf(d.Home)[0].Version()
+		if f.from == "" {
+			return exit.Usage("expected the old version, found no image with a version as its tag in --home: name it with --from")
+		}
+	}
+
 	from, err := plan.ParseRelease(f.from)
 	if err != nil {
 		return exit.Usage("the old version: %w; name it with --from", err)
 	}
+	if f.recheck {
+		return recheck(c, d, from, to)
+	}
+
 	p, err := trial.Plan(c.Context(), d, from, to)
 	if err != nil {
 		return exit.With(reports.ExitInterrupted, err)
+	}
+
+	if err := addCatalogue(&p); err != nil {
+		return exit.Defect(err)
 	}
 
 	written := ""
@@ -118,14 +133,16 @@ func (f *checkFlags) run(c *cobra.Command) error {
 	}
 
 	text := p.Text()
-	if !p.HasProblems() && !cli.Verbose(c) {
+	if cli.Verbose(c) {
+		text = p.VerboseText()
+	} else if !p.HasProblems() {
 		text = p.ShortText()
 	}
 
 	if f.json {
 		err = cli.WriteJSON(c.OutOrStdout(), map[string]any{
 			"from": f.from, "to": f.to, "findings": p.Findings, "steps": p.Steps, "notExamined": p.NotExamined, "tool": cli.ThisTool(),
-			"move": p.Move,
+			"move": p.Move, "unresolved": append([]string{}, p.Unresolved...), "changes": p.Changes, "defects": p.Defects,
 		})
 	} else {
 		_, err = fmt.Fprintf(c.OutOrStdout(), "%s%sChecked with %s.\n", text, written, cli.ThisTool().Title())
@@ -135,7 +152,7 @@ func (f *checkFlags) run(c *cobra.Command) error {
 
 func (f *checkFlags) read(c *cobra.Command) (d plan.Deployment, err error) {
 	if f.home != "" {
-		if d.Home, err = plan.ReadHomeOrEnvironment(f.home); err != nil {
+		if d.Home, err = plan.ReadHome(f.home); err != nil {
 			return d, exit.Usage("--home: %w", err)
 		}
 	}
@@ -145,7 +162,7 @@ func (f *checkFlags) read(c *cobra.Command) (d plan.Deployment, err error) {
 		}
 	}
 	if f.snapshot != "" {
-		data, err := snapshot.Read(f.snapshot)
+		data, err := plan.ReadData(f.snapshot)
 		if err != nil {
 			return d, exit.Usage("--snapshot: %w", err)
 		}

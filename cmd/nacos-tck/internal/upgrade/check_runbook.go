@@ -4,9 +4,12 @@ import (
 	"os"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // writeRunbook writes the runbook of a plan, whose findings become steps as far as that runbook solves them.
@@ -68,4 +71,13 @@ func (f *checkFlags) describe(setup plan.Setup, d plan.Deployment) runbook.Deplo
 	described.ContextPath = strings.TrimSuffix(described.ContextPath, "/")
 
 	return described
+}
+
+// recheck is the check that a runbook makes before it stops a node.
+func recheck(c *cobra.Command, d plan.Deployment, from, to plan.Release) error {
+	passes, err := runbook.Recheck(c.OutOrStdout(), c.InOrStdin(), d.Schema, from, to)
+	if err != nil || passes {
+		return exit.Default(reports.ExitUsage, err)
+	}
+	return exit.With(reports.ExitFailed, nil)
 }

@@ -77,3 +77,22 @@ func TestAWatchWarnsOfKnownProblems(t *testing.T) {
 		NewWithT(t).Expect(describeProblems(plan.NewPlan(plan.Deployment{}, from, to))).To(MatchRegexp(warning))
 	}
 }
+
+func TestAComposeFileIsEnoughForAPlanOnOneScreen(t *testing.T) {
+	g, home := NewWithT(t), t.TempDir()
+	write := func(variables string) {
+		text := "services: {a: {image: 'nacos/nacos-server:v1.4.8', ports: ['8848:8848'], environment: [" + variables + "]}}"
+		g.Expect(os.WriteFile(home+"/compose.yaml", []byte(text), 0o644)).To(Succeed())
+	}
+
+	write("SPRING_DATASOURCE_PLATFORM=mysql, NACOS_SERVERS=a, NACOS_AUTH_ENABLE")
+	output, err := check(t, "--home", home, "--to", "2.5.1", "--runbook", t.TempDir())
+	g.Expect(exit.Code(err)).To(Equal(reports.ExitExpected), output)
+	g.Expect(strings.Count(output, "\n")).To(BeNumerically("<=", 24), output)
+	g.Expect(output).To(MatchRegexp(`(?s)1.4.8 through.*NACOS_AUTH_ENABLE.*9848.*one-publication-per-connection.*large-snapshot-not-loaded`))
+	g.Expect(output).NotTo(ContainSubstring("No problem was found"))
+
+	write("SPRING_DATASOURCE_PLATFORM=mysql, MODE=standalone")
+	output, _ = check(t, "--home", home, "--to", "2.5.1")
+	g.Expect(output).To(And(ContainSubstring("No problem was found"), Not(ContainSubstring("large-snapshot-not-loaded"))))
+}

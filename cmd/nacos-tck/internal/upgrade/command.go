@@ -75,7 +75,7 @@ func (f *upgradeFlags) registerModes(c *cobra.Command) {
 		flags.BoolVar(&r.Rollback, "rollback", false, "afterwards go back by one version")
 		flags.BoolVar(&r.NoRepair, "no-repair", false, "do not run upgrade repair after each start of a node, to see what you risk without it")
 		flags.StringVar(&r.Snapshot, "snapshot", "", "`file` of nacos-tck snapshot with the data for the old version; default: a sample")
-		flags.StringVar(&r.Home, "home", "", "`directory` of one of your nodes, whose properties and kind of database the rehearsal gets")
+		flags.StringVar(&r.Home, "home", "", "`path` of a node's directory, Compose file or manifest, whose local settings and kind of database the rehearsal gets")
 	})
 	f.Target.AddGroup(c, "Watching your upgrade", func(flags *pflag.FlagSet) {
 		flags.BoolVar(&r.ReadOnly, "read-only", false, "write nothing to --target: no test data, no users, roles or permissions")

@@ -1,6 +1,7 @@
 package trial
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -17,6 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -25,13 +27,14 @@ import (
 
 // try writes the data to one server of a release, as clients will after the upgrade. It reads the data from another one that has it in
 // its storage, as an upgraded server does.
-func try(ctx context.Context, data snapshot.Snapshot, version string, checksNames bool) (observed []observation, err error) {
-	b, err := behaviourOf(version)
+func try(ctx context.Context, data snapshot.Snapshot, r plan.Release, d plan.Deployment) (observed []observation, err error) {
+	b, err := behaviourOf(r.String())
 	if err != nil {
 		return nil, err
 	}
 	b.HealthChecks.Probes = false
-	b.HTTP.ChecksParameters = b.HTTP.ChecksParameters && checksNames
+	b.HTTP.ChecksParameters = b.HTTP.ChecksParameters && d.ChecksNames()
+	b.Metadata.MaxLength = cmp.Or(plan.MetadataLimit(d, r), b.Metadata.MaxLength)
 	var written, read []observation
 	for _, experiment := range []func(context.Context, server) error{
 		func(ctx context.Context, s server) (err error) {

@@ -23,12 +23,12 @@ func Plan(ctx context.Context, d plan.Deployment, from, to plan.Release) (plan.P
 	data := sampleOf(*d.Data, from.String())
 	// What the old release does to an item too is no effect of the upgrade: an import can store what a publication cannot.
 	known := map[effect]bool{}
-	old, _ := try(ctx, data, from.String(), d.ChecksNames()) // without it, more is reported
+	old, _ := try(ctx, data, from, d) // without it, more is reported
 	for _, o := range old {
 		known[o.effect()] = true
 	}
 	for i, step := range p.Steps {
-		observed, err := try(ctx, data, step.To.String(), d.ChecksNames())
+		observed, err := try(ctx, data, step.To, d)
 		if ctx.Err() != nil {
 			return p, ctx.Err()
 		}
@@ -94,7 +94,8 @@ func adviceFor(o observation) advice {
 	switch {
 	case o.failsParamCheck:
 		return advice{"data-refused", finding.Problem, "checks names and metadata, and refuses requests for",
-			"Rename or shorten them in their applications first, or set nacos.core.param.check.enabled=false on every node."}
+			"Rename or shorten them in their applications first, or set nacos.core.param.check.enabled=false on every node. " +
+				"Since 2.4.1, the variable NACOS_NAMING_SERVICE_METADATA_LENGTH raises the limit for metadata."}
 	case o.outcome == refused:
 		return advice{"data-refused", finding.Problem, refusal, "Change them first, as the reason says."}
 	case o.outcome == unreadable:

@@ -9,11 +9,22 @@ property() (
     END { print value }' "$1"
 )
 
-# Begins a draft with the properties of OLD.
+# new_property NAME prints the value in the properties of NEW, or in the last profile that they activate and that has a value.
+new_property() (
+  value=$(property "$NEW/conf/application.properties" "$1")
+  for profile in $(property "$NEW/conf/application.properties" spring.profiles.active | tr , ' '); do
+    found=$(property "$NEW/conf/application-$profile.properties" "$1" 2>/dev/null)
+    value=${found:-$value}
+  done
+  printf '%s\n' "$value"
+)
+
+# draft_properties [FILE] begins a draft with the properties of OLD, or of one of its profiles.
 draft_properties() (
   rm -f "${NEW:?}/conf/draft"
   umask 077
-  cat "$OLD/conf/application.properties" >"$NEW/conf/draft" && printf '\n\n' >>"$NEW/conf/draft" || fail "Cannot write to $NEW/conf."
+  LC_ALL=C sed 's/\r$//; s/\r/\n/g' "${1:-$OLD/conf/application.properties}" >"$NEW/conf/draft" &&
+    printf '\n\n' >>"$NEW/conf/draft" || fail "Cannot write to $NEW/conf."
 )
 
 # set_property NAME VALUE adds a line to the draft.
@@ -24,6 +35,7 @@ set_property() (
 # copy_property OLD_NAME NEW_NAME also sets a value of the draft under its new name, unless you have set that name yourself.
 copy_property() (
   [ -z "$(property "$OLD/conf/application.properties" "$2")" ] || exit 0
+  [ -z "${drafted_profile-}" ] || [ -z "$(property "$drafted_profile" "$2")" ] || exit 0
   value=$(property "$NEW/conf/draft" "$1") || exit
   [ -z "$value" ] || set_property "$2" "$value"
 )
@@ -34,26 +46,36 @@ move_property() (
   LC_ALL=C sed -i -E "/^[[:space:]]*$1[[:space:]=:]/d" "$NEW/conf/draft" || fail "Cannot write to $NEW/conf."
 )
 
-# Writes the shipped properties and then the draft to application.properties, without the empty values that stop a start.
-# The file gets the permissions of the old one.
+# Prints some files without the empty values that stop a start.
+without_empty_values() (
+  LC_ALL=C sed -E '/^[[:space:]]*(server\.tomcat\.basedir|nacos\.(core|plugin)\.auth\.[^=]*)[[:space:]]*=[[:space:]]*$/d' "$@"
+)
+
+# Writes the shipped properties and then the draft to application.properties. The file gets the permissions of the old one.
 install_properties() (
   conf=${NEW:?}/conf/application.properties
-  empty='^[[:space:]]*(server\.tomcat\.basedir|nacos\.(core|plugin)\.auth\.[^=]*)[[:space:]]*=[[:space:]]*$'
   rm -f "$conf.part"
   umask 077
   { [ -e "$conf.shipped" ] || { cp -p "$conf" "$conf.part" && mv -f "$conf.part" "$conf.shipped"; }; } &&
-    LC_ALL=C sed -E "/$empty/d" "$conf.shipped" "$NEW/conf/draft" >"$conf.part" &&
+    without_empty_values "$conf.shipped" "$NEW/conf/draft" >"$conf.part" &&
     chmod --reference="$OLD/conf/application.properties" "$conf.part" &&
     mv -f "$conf.part" "$conf" && rm -f "$NEW/conf/draft" || fail "Cannot write to $NEW/conf. Make room, and paste the block again."
 )
 
-# Copies the files that Spring reads besides application.properties, unless you have put them into NEW. They can name the database.
+# copy_profiles [RENAME] copies the files that Spring reads besides application.properties, unless you have put them into NEW.
+# A file of properties goes through a draft, and through the function that renames them.
 copy_profiles() (
   set +f
   for file in "$OLD"/conf/application-*.properties "$OLD"/conf/application*.yml "$OLD"/conf/application*.yaml; do
     copy=${NEW:?}/conf/${file##*/}
     [ -f "$file" ] && [ ! -e "$copy" ] || continue
-    cp -pL "$file" "$copy.part" && mv -f "$copy.part" "$copy" || fail "Cannot write to $NEW/conf."
+    rm -f "$copy.part"
+    umask 077
+    drafted_profile=$file
+    case $file in
+      *.properties) draft_properties "$file" && "${1:-true}" && without_empty_values "$NEW/conf/draft" && rm -f "$NEW/conf/draft" ;;
+      *) cat "$file" ;;
+    esac >"$copy.part" && chmod --reference="$file" "$copy.part" && mv -f "$copy.part" "$copy" || fail "Cannot write to $NEW/conf."
   done
 )
 
@@ -80,7 +102,7 @@ check_secrets() (
   conf=$NEW/conf/application.properties
   values=
   for name in "$1" nacos.core.auth.server.identity.key nacos.core.auth.server.identity.value; do
-    value=$(property "$conf" "$name")
+    value=$(new_property "$name")
     [ -n "$value" ] || fail "$name has no value. Add it at the end of $conf, the same on every node, and paste the block again."
     values=$values:$value
     [ "$name" != "$1" ] || [ ${#value} -ge 43 ] || fail "$name has fewer than 32 bytes in Base64 in $conf. Set a longer value."
@@ -91,6 +113,6 @@ check_secrets() (
 
 # Demands that the later blocks can use the API for administrators of Nacos 3.
 check_admin_login() (
-  [ -n "${ADMIN-}" ] || [ "$(property "$NEW/conf/application.properties" nacos.core.auth.admin.enabled)" = false ] ||
+  [ -n "${ADMIN-}" ] || [ "$(new_property nacos.core.auth.admin.enabled)" = false ] ||
     fail "The new node will ask administrators to log in. Set ADMIN and NACOS_TCK_PASSWORD, or turn that login off as described above."
 )

@@ -22,17 +22,21 @@ check_dump() (
   [ "$(LC_ALL=C sed -n '1,9s/^-- Host: .* Database: //p' "$1")" = "$name" ] || fail "$1 is no dump of the database $name. Check DB."
 )
 
-# dump_database FILE CHECK writes a dump, which gets its name only when it has passed the check. The options need no right outside
-# the database. With GTIDs, a plain dump of MySQL needs RELOAD, and cannot be loaded into the same server.
+# print_dump [OPTIONS] needs no right outside the database. With GTIDs, a plain dump of MySQL needs RELOAD, and cannot be loaded into
+# the same server.
+print_dump() (
+  options=$(mysqldump --help | grep -oE -e '--(set-gtid-purged|column-statistics)' | sort -u | sed 's/$/=OFF/')
+  with_db mysqldump --single-transaction --no-tablespaces --add-drop-table --comments $options "$@"
+)
+
+# dump_database FILE CHECK writes a dump, which gets its name only when it has passed the check.
 dump_database() (
   enter_work
   WORK=$PWD
   [ ! -e "$1" ] || fail "$WORK/$1 exists, and is never overwritten. If it is from this attempt, go on. Otherwise move it away."
-  options=$(mysqldump --help | grep -oE -e '--(set-gtid-purged|column-statistics)' | sort -u | sed 's/$/=OFF/')
-
   rm -f "$1.part"
   umask 077
-  with_db mysqldump --single-transaction --no-tablespaces --add-drop-table --comments $options >"$1.part" &&
+  print_dump >"$1.part" &&
     "$2" "$1.part" && sync "$1.part" && mv -T "$1.part" "$1" && exit
   rm -f "$1.part"
   fail "The dump has failed. Remove the cause above, and paste the block again."
@@ -59,6 +63,22 @@ apply_schema() (
       printf '%s\n' "$problem" | grep -qE "ERROR 10($repeated) " ||
       fail "$problem - Remove the cause, and paste the block again. The statement was: $statement"
   done
+)
+
+# check_tables OLD_VERSION NEW_VERSION STEP repeats the check of the plan on a new dump of the schema.
+check_tables() (
+  require "$3" 2>/dev/null && exit
+  dump=$(mktemp) || fail "Cannot write to ${TMPDIR:-/tmp}. Export TMPDIR."
+  trap 'rm -f "$dump"' EXIT
+  print_dump --no-data >|"$dump" ||
+    fail "Cannot dump the tables. Check DB and MYSQL_PWD. For another database than MySQL, compare the tables yourself, and enter: verified $3"
+  nacos-tck upgrade check --from "$1" --to "$2" --recheck --schema "$dump" ||
+    fail "The database is not ready for Nacos $2. Run the statements above, and paste the block again. To accept that, enter: verified $3"
+)
+
+# is_away_from_database FILE passes on a machine that has not made that dump, and so may not reach the database.
+is_away_from_database() (
+  [ ! -e "$WORK/$1" ] || ! command -v mysqldump >/dev/null
 )
 
 # load_dump FILE STEP replaces the tables with a dump, once.

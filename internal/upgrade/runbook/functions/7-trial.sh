@@ -56,13 +56,30 @@ check_heap() (
 
 # Prints a script that prints the files of settings in its working folder.
 file_records_script() (
-  printf '%s\n' 'for file in conf/application*.properties conf/application*.y*ml init.d/custom.properties; do' \
+  printf '%s\n' 'for file in conf/application*.properties conf/application*.y*ml conf/cluster.conf init.d/custom.properties; do' \
     '  [ ! -f "$file" ] || { printf "@file/%s=" "$file" && cat "$file" && printf "\0"; } || exit' 'done'
 )
 
 # Prints all that the new node will start with. This has secrets, so it only ever goes into a pipe.
 node_records() (
   start_records && cd "$NEW" >/dev/null && sh -c "$(file_records_script)"
+)
+
+# both_records JAVA_OPTIONS prints the settings of the new node, and then the settings of the running node.
+both_records() (
+  export JAVA_OPT="${JAVA_OPT-} $1"
+  trial=$(new_trial_folder) || exit
+  trap 'rm -rf "$trial"' EXIT
+  process=$(the_process "$OLD") && node_records && printf '@running=\0' && cd "$OLD" >/dev/null || exit
+  sed -z 's/^/@argument=/' "/proc/$process/cmdline" && cat "/proc/$process/environ" && printf '\0' && sh -c "$(file_records_script)"
+)
+
+# check_settings OLD_VERSION NEW_VERSION STEP [JAVA OPTIONS] repeats the check of the plan on what the new node will start with.
+check_settings() (
+  require "$3" 2>/dev/null && exit
+  { both_records "${4-}" && printf '@end=\0'; } | nacos-tck upgrade check --from "$1" --to "$2" --recheck ||
+    fail "The new node has the problems above. The old node still runs. Correct the new settings, and paste the block again." \
+      "To accept the problems, enter: verified $3"
 )
 
 # trial_settings VERSION PORT_PROPERTY PORT prints the properties of the trial: your local settings with random secrets, and those of a

@@ -15,6 +15,7 @@ start_container() (
 )
 at_all_nodes() { [ "$1" != is_healthy_member ] || [ -z "$(find "$WORK/nodes" -name stopped)" ]; }
 try_image() { [ "$TRIAL" != fails ] || (fail "The trial has not started."); }
+check_settings() { [ "$SETTINGS" != wrong ] || (fail "The new node has the problems above."); }
 is_held() { false; }
 for name in check_platform has_tck in_node keeps_data define_node prepare_cluster node_log repair_container resume_rollouts tck \
   try_raft_snapshots check_plan save_probes; do

@@ -114,7 +114,7 @@ check_variables() (
   for name in NACOS_AUTH_TOKEN NACOS_AUTH_IDENTITY_KEY NACOS_AUTH_IDENTITY_VALUE; do
     value=$(variable "$name")
     [ -n "$value" ] || fail "$name has no value for $NODE. Set it, the same on every node, and paste the block again." \
-      "If your own properties have the three values under the names of the new version, enter: verified $1"
+      "Before Nacos 3, if your own properties have the three values under the names of the new version, enter: verified $1"
     [ "$name" != NACOS_AUTH_TOKEN ] || [ ${#value} -ge 43 ] || fail "$name has fewer than 32 bytes in Base64. Set a longer value."
     is_not_published "$name" "$value" "$NODE" || exit
   done
@@ -130,7 +130,12 @@ check_admin_variable() (
 # secrets, so it only ever goes into a pipe.
 node_records() (
   script="cat /proc/self/environ && cd /home/nacos && $(file_records_script)"
-  in_trial sh -c "$script" </dev/null && printf '@running=\0' && in_node sh -c "$script" && definition_records
+  in_trial sh -c "$script" </dev/null && both_records
+)
+
+# Prints the settings of the running container, and the definition of the next container.
+both_records() (
+  printf '@running=\0' && in_node sh -c "cat /proc/self/environ && cd /home/nacos && $(file_records_script)" && definition_records
 )
 
 # Runs the start script of the image in a folder of its own, so that Nacos gets no file and no variable that was built into the image.
