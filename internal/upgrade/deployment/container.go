@@ -157,6 +157,11 @@ func (n *Node) copyFiles(v volume) {
 }
 
 func (n *Node) addHostFile(name, hostPath, source string) {
+	// Docker makes an empty folder for a missing file, and the old images start with that.
+	if info, err := os.Stat(hostPath); err == nil && info.IsDir() && name == upgrade.CustomProperties {
+		return
+	}
+
 	text, err := readText(hostPath, spring.MaxFile)
 	if err != nil {
 		n.addUnknownFile(name, source)
@@ -188,6 +193,8 @@ func (n *Node) runCommand(command string) {
 // Complete adds what the new image has to a container, and takes from the running container what its definition does not show.
 // It reports whether it needed the running container.
 func (n *Node) Complete(image, running *Node) (usesRunning bool) {
+	usesRunning = len(n.moreVariables) > 0
+
 	for name, l := range n.files {
 		if l.doubt == "" || l.properties != nil {
 			continue
@@ -210,6 +217,11 @@ func (n *Node) Complete(image, running *Node) (usesRunning bool) {
 			usesRunning = usesRunning || isSetting
 		}
 	}
+
+	// The environment of the running container shows neither its command nor its init containers.
+	running.IsContainer = true
+	running.Arguments = n.Arguments
+	running.hasPeerFinder = n.hasPeerFinder
 
 	addMissing(n.files, image.files)
 	addMissing(n.Variables, image.Variables)

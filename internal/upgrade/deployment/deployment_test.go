@@ -103,6 +103,10 @@ func TestFacts(t *testing.T) {
 			old:   "standalone, [the mount of p]",
 		},
 		"custom": {compose(single+"volumes: ['./p:/home/nacos/init.d/custom.properties']", "p", login+"\n"+onMySQL), "standalone, embedded, on", "standalone, embedded, off"},
+		"folder in place of custom": {
+			files: compose(single+"volumes: ['./p:/home/nacos/init.d/custom.properties']", "p/other", ""),
+			old:   "standalone, embedded, off",
+		},
 		"Dockerfile": {
 			files: compose("build: b", "b/Dockerfile", "ARG V=2.0.4\nFROM nacos/nacos-server:v$V\nENV A=1 \\\n MODE=standalone\nCOPY application.properties conf/", "b/application.properties", onMySQL),
 			old:   "standalone, mysql, off",

@@ -1,9 +1,9 @@
 package deployment
 
 import (
-	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/spring"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 )
@@ -75,18 +75,14 @@ func (s *Server) scriptOptions() layer {
 	return l
 }
 
-// MissingVariables returns the variables without which the image does not start. The script of Nacos 3 tests them, and the properties
-// of 2.2.1 have no defaults for them.
+// MissingVariables returns the variables without which the script of Nacos 3 exits.
 func (s *Server) MissingVariables() (missing []Value) {
-	isTested := s.Node.IsContainer && upgrade.Releases("3.0.0..").Contain(s.Version)
-	lacksDefaults := s.Node.HasImageProperties() && upgrade.Releases("2.2.1").Contain(s.Version)
+	if !s.Node.IsContainer || release.Compare(s.Version, "3.0.0") < 0 {
+		return nil
+	}
 
 	for _, name := range []string{"NACOS_AUTH_TOKEN", "NACOS_AUTH_IDENTITY_KEY", "NACOS_AUTH_IDENTITY_VALUE"} {
-		row, _ := upgrade.FindVariable(name, s.Version)
-		property := s.Value(row.Name)
-		isOverridden := property.IsChosen() && !slices.Contains(property.Variables, name)
-
-		if s.Node.Variables[name].Text == "" && (isTested || (lacksDefaults && !isOverridden)) {
+		if s.Node.Variables[name].Text == "" {
 			missing = append(missing, s.Variable(name))
 		}
 	}

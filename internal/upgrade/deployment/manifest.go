@@ -287,6 +287,6 @@ func ReadPod(spec, name string, definitions []string, running *Node) (*Node, err
 	}
 
 	p.workload.Metadata.Name = name
-	p.seenLinks = serviceLinksIn(running.Variables)
+	p.running = running.Variables
 	return p.container(p.spec.Containers[at]), nil
 }

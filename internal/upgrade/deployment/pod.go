@@ -69,8 +69,8 @@ type pod struct {
 	labels   map[string]string
 	workload object
 	objects  objects
-	// seenLinks are the variables for Services that a running pod has.
-	seenLinks map[string]Variable
+	// running has the variables of a running pod, if a runbook has read them.
+	running map[string]Variable
 }
 
 func (p pod) container(c podContainer) *Node {
@@ -100,7 +100,7 @@ func (p pod) container(c podContainer) *Node {
 
 // addServiceLinks follows FromServices of the kubelet. The name of a Service stands in for its address.
 func (p pod) addServiceLinks(n *Node) {
-	maps.Copy(n.Variables, p.seenLinks)
+	maps.Copy(n.Variables, serviceLinksIn(p.running))
 
 	for _, o := range p.objects {
 		if !o.hasAddress() {
@@ -143,6 +143,7 @@ func (p pod) addVariables(n *Node, c podContainer) {
 		found := p.objects.find(from.ConfigMap, from.Secret)
 		if found.data == nil {
 			n.moreVariables = append(n.moreVariables, found.source)
+			addMissing(n.Variables, p.running)
 		}
 
 		for key, text := range found.data {

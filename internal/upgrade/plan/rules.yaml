@@ -272,7 +272,7 @@ rules:
     probe: missing variables
     title: The new image exits without the variables for the token secret and the server identity, also if authentication is off.
     next: Set them, the same on every node. The images of Nacos 3 demand them even if mounted properties have the values.
-    source: docker-startup.sh of the images since 3.0.0; application.properties of the image 2.2.1
+    source: docker-startup.sh of the images since 3.0.0
   - id: data-volume
     if: [first step, single server, embedded storage]
     probe: data without a volume

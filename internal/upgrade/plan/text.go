@@ -31,8 +31,10 @@ func (p *Plan) heading() string {
 func describeFacts(facts deployment.Facts) string {
 	var parts []string
 	for _, f := range facts.All() {
-		if f.DependsOn != "" {
+		if f.Value == "" {
 			f.Value = "unknown"
+		} else if f.DependsOn != "" {
+			f.Value = "probably " + f.Value
 		}
 		parts = append(parts, f.Name+": "+plaintext.Cut(f.Value, 45))
 	}
@@ -217,7 +219,7 @@ func (p *Plan) conclusion() string {
 
 	switch {
 	case len(problems) == 0 && len(p.Unresolved) > 0:
-		return "The plan is incomplete: what was not resolved can hide problems. Add it to --home, or name the servers with --target."
+		return "The plan is incomplete: what was not resolved can hide problems. Add it to --home; --target shows the mode and the storage."
 	case len(problems) == 0:
 		return "No problem was found in what was examined. Check the notes and the rest by hand, and rehearse the upgrade."
 	case p.mustMove():

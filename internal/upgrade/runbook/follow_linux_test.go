@@ -401,5 +401,8 @@ func TestNoNodeIsStoppedWhileAProblemRemains(t *testing.T) {
 
 	c.write(c.file(0, "2.5.1", profile), "")
 	c.refuses(0, command("upgrade_node_1"), "storage: mysql in 2.0.4, and embedded in 2.5.1")
+
+	// The operator can accept the problems, and no problem stops a rollback.
+	c.enter(0, "verified 1-settings && verified 1-tables && TRIAL=skip && upgrade_node_1 && withdraw 1-settings 1-tables")
 	c.follow(c.Blocks.BackWithCurrentData(1))
 }

@@ -69,7 +69,6 @@ func readNextNode(in io.Reader, version string) (*nextNode, error) {
 		next.HasAllArguments = len(next.Arguments) > 0
 		n.running.HasAllArguments = len(n.running.Arguments) > 0
 	default:
-		n.running.IsContainer = true
 		n.usesRunning = container.Complete(next, n.running)
 		next = container
 	}

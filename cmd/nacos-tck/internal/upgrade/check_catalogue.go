@@ -22,7 +22,9 @@ func addCatalogue(p *plan.Plan) error {
 		return err
 	}
 	for _, c := range changes {
-		if r := c.Requirement; r.Tier == requirements.Core {
+		r := c.Requirement
+		applies := p.Setup.IsCluster || !strings.HasPrefix(r.ID, "naming.cluster.")
+		if applies && r.Tier == requirements.Core {
 			p.Changes = append(p.Changes, plan.Entry{ID: r.ID, Text: fmt.Sprintf("%s %s: %s; %s: %s.", r.Description, from, c.Before, to, c.After)})
 		}
 	}

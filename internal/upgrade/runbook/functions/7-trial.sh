@@ -56,7 +56,7 @@ check_heap() (
 
 # Prints a script that prints the files of settings in its working folder.
 file_records_script() (
-  printf '%s\n' 'for file in conf/application*.properties conf/application*.y*ml conf/cluster.conf init.d/custom.properties; do' \
+  printf '%s\n' 'for file in conf/application*.properties conf/application*.y*ml init.d/custom.properties; do' \
     '  [ ! -f "$file" ] || { printf "@file/%s=" "$file" && cat "$file" && printf "\0"; } || exit' 'done'
 )
 
