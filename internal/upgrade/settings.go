@@ -178,16 +178,36 @@ func FindSetting(name string) (Setting, bool) {
 
 // FindProperty returns the setting of a property, in each spelling that Nacos accepts.
 func FindProperty(name string) (Setting, bool) {
-	s, found := findSetting(func(s Setting) bool {
-		prefix, isPrefix := strings.CutSuffix(s.Name, "*")
-		return s.Name == name || (isPrefix && strings.HasPrefix(name, prefix))
-	})
+	s, found := byName()[name]
+	for _, prefix := range prefixes() {
+		if !found && strings.HasPrefix(name, prefix) {
+			s, found = byName()[prefix+"*"]
+		}
+	}
 	if !found {
 		s, found = byRelaxedName()[spring.Canonical(name)]
 	}
 
 	return s, found
 }
+
+var byName = sync.OnceValue(func() map[string]Setting {
+	all := map[string]Setting{}
+	for _, s := range settings() {
+		all[s.Name] = s
+	}
+	return all
+})
+
+// prefixes are the beginnings for which a row with an asterisk stands.
+var prefixes = sync.OnceValue(func() (all []string) {
+	for _, s := range settings() {
+		if prefix, isPrefix := strings.CutSuffix(s.Name, "*"); isPrefix {
+			all = append(all, prefix)
+		}
+	}
+	return all
+})
 
 // byRelaxedName leaves out the names that Nacos asks for with capitals, because Spring finds them only in that spelling.
 var byRelaxedName = sync.OnceValue(func() map[string]Setting {

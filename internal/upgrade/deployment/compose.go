@@ -60,6 +60,10 @@ func readCompose(path, text string) ([]*Node, error) {
 	dotEnv, _ := readText(filepath.Join(dir, ".env"), spring.MaxFile) // without the file, its variables are unknown
 	maps.Copy(p.variables, parseVariables(dotEnv, p.variables))
 
+	if !composeText.MatchString(text) && !strings.Contains(text, "services:") {
+		text = "services:\n " + strings.ReplaceAll(strings.TrimPrefix(text, "---"), "\n", "\n ")
+	}
+
 	files := []types.ConfigFile{{Filename: filepath.Join(dir, p.file), Content: []byte(text)}}
 	for _, name := range composeNames {
 		override := filepath.Join(dir, strings.Replace(name, ".", ".override.", 1))

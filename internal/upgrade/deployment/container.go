@@ -42,19 +42,16 @@ func serversAmong(containers []*Node) (servers []*Node) {
 		}
 	}
 	if len(servers) > 0 {
+		// The plan follows the first server, so a job that borrows the image with its own command comes last.
+		slices.SortStableFunc(servers, func(a, b *Node) int { return len(a.moreVariables) - len(b.moreVariables) })
 		return servers
 	}
 
 	for _, n := range containers {
-		if !n.looksLikeServer() {
-			continue
+		if n.looksLikeServer() {
+			n.moreVariables = append(n.moreVariables, "the image of "+n.Name) // it can have settings built in
+			servers = append(servers, n)
 		}
-
-		// Variables of the official script show that the image has that script.
-		if n.Variables["MODE"].Text+n.Variables["NACOS_SERVERS"].Text == "" {
-			n.moreVariables = append(n.moreVariables, "the image of "+n.Name)
-		}
-		servers = append(servers, n)
 	}
 	return servers
 }

@@ -107,6 +107,18 @@ func TestFacts(t *testing.T) {
 			files: compose(single+"volumes: ['./p:/home/nacos/init.d/custom.properties']", "p/other", ""),
 			old:   "standalone, embedded, off",
 		},
+		"first format": {
+			files: []string{"a.yml", "a:\n  image: nacos/nacos-server:2.0.4\n  environment: [MODE=standalone]"},
+			old:   "standalone, embedded",
+		},
+		"own image": {
+			files: []string{"a.yml", "services: {nacos: {image: 'ours:2.0.4', " + single + "}}"},
+			old:   "standalone, [the image of nacos]",
+		},
+		"another object is wrong": {
+			files: []string{"a.yml", manifest(singlePod, "")[3] + "\n---\nkind: Service\nspec: {ports: PORTS}"},
+			old:   "standalone, embedded",
+		},
 		"Dockerfile": {
 			files: compose("build: b", "b/Dockerfile", "ARG V=2.0.4\nFROM nacos/nacos-server:v$V\nENV A=1 \\\n MODE=standalone\nCOPY application.properties conf/", "b/application.properties", onMySQL),
 			old:   "standalone, mysql, off",

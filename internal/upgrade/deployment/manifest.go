@@ -102,8 +102,11 @@ func parseObjects(path, text string) (all objects, err error) {
 		}
 
 		o := object{file: filepath.Base(path)}
-		err = document.Decode(&o)
-		all = append(all, o)
+		if wrong := document.Decode(&o); wrong == nil {
+			all = append(all, o)
+		} else if len(objects{o}.nodes()) > 0 { // any other object counts as missing
+			err = wrong
+		}
 	}
 
 	if err != nil {

@@ -73,13 +73,16 @@ func readText(path string, limit int64) (string, error) {
 }
 
 var (
-	composeText  = regexp.MustCompile(`(?m)^[\s{]*"?(services|include)"?\s*:`)
-	manifestText = regexp.MustCompile(`(?m)^\s*(- )?kind\s*:\s*["']?[A-Z]|"kind"\s*:`)
-	yamlName     = regexp.MustCompile(`(?i)\.(ya?ml|json)$`)
+	// composeText matches the keys at the top of YAML or JSON. firstFormat matches a service of a file without the key "services".
+	composeText    = regexp.MustCompile(`(?m)^(services|include)\s*:|\A\s*\{(?s:.*)"services"\s*:\s*\{`)
+	firstFormat    = regexp.MustCompile(`(?m)^\s+image:.*nacos`)
+	hasServiceKeys = regexp.MustCompile(`(?m)^\s+(environment|env_file):`)
+	manifestText   = regexp.MustCompile(`(?m)^\s*(- )?kind\s*:\s*["']?[A-Z]|"kind"\s*:`)
+	yamlName       = regexp.MustCompile(`(?i)\.(ya?ml|json)$`)
 )
 
 func isCompose(text string) bool {
-	return composeText.MatchString(text) && !manifestText.MatchString(text)
+	return composeText.MatchString(text) || (firstFormat.MatchString(text) && !manifestText.MatchString(text) && hasServiceKeys.MatchString(text))
 }
 
 func readFile(path string) (nodes []*Node, err error) {
