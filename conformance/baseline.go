@@ -50,12 +50,13 @@ func (b *Baseline) answers() *baseline.File {
 	return b.file
 }
 
-// complete adds what the log of a run says besides its answers.
-func (b *Baseline) complete(log *reports.Log) {
+// complete adds what the log of a run says besides its answers. earlier is the baseline of that run, or nil.
+func (b *Baseline) complete(log *reports.Log, earlier *Baseline) {
 	if log.Stop != nil {
 		return
 	}
 
+	run := reports.Assemble(log)
 	h := log.Header
 	f := b.file
 	f.Tool = h.Tool
@@ -63,10 +64,10 @@ func (b *Baseline) complete(log *reports.Log) {
 	f.Line = h.Line
 	f.Start = h.Start
 	f.Selection = h.Selection
-	f.Errors = errorsOf(log)
+	f.Errors = withoutChanges(run, errorsOf(log))
 	f.Symptoms = map[string][]reports.Symptom{}
 
-	for _, r := range log.Results {
+	for _, r := range log.FinalResults() {
 		if r.Code == reports.AnswersKept || (r.Verdict != reports.NotRun && r.Verdict != reports.Inapplicable) {
 			f.Verdicts[r.Check] = r.Verdict
 		}
@@ -74,6 +75,21 @@ func (b *Baseline) complete(log *reports.Log) {
 			f.Symptoms[r.Check] = r.Observed()
 		}
 	}
+
+	// An accident must not become a known failure or an expected answer.
+	for _, s := range run.Suspects {
+		if s.Decision == reports.DecisionNotReproduced && !hasDifferences(run, s) {
+			f.Restore(earlier.file, s.Check, s.Case)
+		}
+	}
+}
+
+// hasDifferences reports whether the case of a suspect has changed in another way.
+func hasDifferences(run *reports.Run, s reports.Suspect) bool {
+	isOfCase := func(d reports.Difference) bool { return d.Case == s.Case }
+	return slices.ContainsFunc(run.Checks, func(c reports.CheckResult) bool {
+		return c.ID == s.Check && c.Baseline != nil && slices.ContainsFunc(c.Baseline.Differences, isOfCase)
+	})
 }
 
 // CheckSelection returns an error with the remedy if the baseline was made with another selection. Only Select may be narrower.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/suspect"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
@@ -45,6 +46,13 @@ type Options struct {
 	// Keep gets the verdicts and the whole answers of the run, and may be nil. With Keep or Baseline, a server that may be discarded also
 	// gets the cases of the sweep that have no recorded answers, and the checks that wait.
 	Keep *Baseline
+	// Base is the build of the baseline. It is the control for suspected changes, and may be nil.
+	Base Build
+	// Fresh is the build of Source, for the checks that run again. Without it, they run on Source. Run no longer needs Source when it
+	// calls Base or Fresh, if Fresh is set.
+	Fresh Build
+	// OneBuildAtATime is for builds that must not run side by side, because they share a database, a port or a directory.
+	OneBuildAtATime bool
 	// Header is the first record of the log.
 	Header reports.Header
 	// Expectations list the known failures of the server.
@@ -55,6 +63,9 @@ type Options struct {
 	// Sink stores the log during the run, Observer shows the progress. Both may be nil.
 	Sink     engine.Sink
 	Observer engine.Observer
+
+	// round is nil in the main run.
+	round *suspect.Round
 }
 
 // Plan returns what Run will do. It fails if the selection matches nothing. It reads from the server which writes would harm it.
@@ -134,15 +145,25 @@ func Trust() engine.LatenessPolicy { return engine.LatenessPolicy{TimedReasons: 
 // Run warms the server up, runs the scenarios and evaluates the checks. The log is complete even if ctx ends or the server stops responding. Errors
 // come from the selection and the sink, or say that the run would harm the server.
 func Run(ctx context.Context, o Options) (*reports.Log, error) {
+	log, _, err := runPlan(ctx, o)
+	if err == nil && o.Keep != nil {
+		o.Keep.complete(log, o.Baseline)
+	}
+	return log, err
+}
+
+// runPlan makes the main run, or a repetition of some of its checks.
+func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtures.Target], error) {
+	confirming := confirmerFor(ctx, o)
 	d := deploymentOf(ctx, o.Source)
 	generated := sweepFor(o, d)
 	plan, err := planFor(o, d, reach{}, generated)
 	if err := cmp.Or(err, d.risks.refusal(o)); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	defects, err := defectsOf(o, d)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	env := newEnvironment(o.Source, o.SDK)
 	_, env.forbidsInstances = o.Forbidden[string(harm.EphemeralNaming)]
@@ -152,7 +173,7 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	if err := d.refusalAfter(warm, o); err != nil && ctx.Err() == nil {
 		announced.Stop()
 		cleaner.Finish()
-		return nil, err
+		return nil, nil, err
 	}
 	env.warmUpNodes(ctx)
 	env.probeFeatures()
@@ -162,7 +183,7 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	if reach.affected > 0 {
 		if plan, err = planFor(o, d, reach, generated); err != nil {
 			cleaner.Finish()
-			return nil, err
+			return nil, nil, err
 		}
 	}
 	ctx, stopWatching := watchVisibility(ctx, env)
@@ -188,12 +209,17 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	log, err := engine.Run(client.WithQueues(ctx), engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
 		Expectations: slices.Concat(o.Expectations, excuses(o, defects), newChecks(o, planned)), Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
-		Doubt: o.Source.Target().Interruption, CompareErrors: o.Baseline.compareErrors,
+		Doubt: o.Source.Target().Interruption, Confirm: confirming,
 	})
-	if err == nil && o.Keep != nil {
-		o.Keep.complete(log)
+	return log, plan, err
+}
+
+// confirmerFor returns the function for engine.Session.Confirm. Its context lacks the values for the servers of the main run.
+func confirmerFor(ctx context.Context, o Options) func(*reports.Log) {
+	if o.round != nil || (o.Keep == nil && o.Baseline == nil) {
+		return nil
 	}
-	return log, err
+	return func(log *reports.Log) { confirm(ctx, o, log) }
 }
 
 // environment provides the servers of a source to scenarios.

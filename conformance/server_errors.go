@@ -14,17 +14,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// compareErrors returns the routes with new errors in a log that has its results. It returns nil without a baseline, and if the errors
-// need not come from the server.
-func (b *Baseline) compareErrors(log *reports.Log) *reports.BaselineComparison {
-	if b == nil || log.Stop != nil || log.Header.Target.Doubt != "" || log.End.Doubt != "" {
-		return nil
-	}
-
-	leftOut := b.checksWithoutComparison(log)
-	return &reports.BaselineComparison{Differences: b.file.NewErrors(errorsOf(log), log.Header.Tool, leftOut)}
-}
-
 // checksWithoutComparison returns the checks whose errors say nothing about a change. Those have not run, or their scenario shows a
 // known failure that the baseline lacks, to which the errors can belong.
 func (b *Baseline) checksWithoutComparison(log *reports.Log) map[string]bool {
@@ -48,7 +37,7 @@ func (b *Baseline) checksWithoutComparison(log *reports.Log) map[string]bool {
 
 func verdictsIn(log *reports.Log) map[string]reports.Verdict {
 	verdicts := map[string]reports.Verdict{}
-	for _, r := range log.Results {
+	for _, r := range log.FinalResults() {
 		verdicts[r.Check] = r.Verdict
 	}
 	return verdicts
@@ -59,8 +48,12 @@ func hasRun(v reports.Verdict) bool {
 }
 
 // errorsOf returns the errors of the server in all recordings of a run, and never nil. It leaves out the scenarios that may stop or
-// spoil a server.
+// spoil a server. The log may be nil.
 func errorsOf(log *reports.Log) []baseline.Error {
+	if log == nil {
+		return []baseline.Error{}
+	}
+
 	events := map[string][]reports.Event{}
 	for _, e := range log.Events {
 		scenario := engine.ScenarioOf(e.Timeline)

@@ -26,6 +26,11 @@ func logWithErrors(verdict reports.Verdict, steps string) *reports.Log {
 	return log
 }
 
+func newErrors(t *testing.T, b *Baseline, log *reports.Log) []reports.Difference {
+	c := confirmation{options: Options{Baseline: b}, log: log}
+	return c.compareErrors(t.Context()).Differences
+}
+
 func TestWhichErrorsCountBesideAKnownFailure(t *testing.T) {
 	for name, test := range map[string]struct {
 		before, now *reports.Log
@@ -37,8 +42,8 @@ func TestWhichErrorsCountBesideAKnownFailure(t *testing.T) {
 		"the failure shows only now": {logWithErrors(reports.Pass, ""), logWithErrors(reports.Fail, "abc"), 0},
 	} {
 		b := NewBaseline()
-		b.complete(test.before)
-		if found := b.compareErrors(test.now).Differences; len(found) != test.differences {
+		b.complete(test.before, nil)
+		if found := newErrors(t, b, test.now); len(found) != test.differences {
 			t.Errorf("%s: expected %d differences, found %v", name, test.differences, found)
 		}
 	}
@@ -51,8 +56,8 @@ func TestAnErrorThatWasSlowInTheBaselineIsNotNew(t *testing.T) {
 	}
 
 	b := NewBaseline()
-	b.complete(before)
-	if found := b.compareErrors(logWithErrors(reports.Fail, "abc")).Differences; len(found) > 0 {
+	b.complete(before, nil)
+	if found := newErrors(t, b, logWithErrors(reports.Fail, "abc")); len(found) > 0 {
 		t.Errorf("expected no difference, found %v", found)
 	}
 }
@@ -64,8 +69,8 @@ func TestOneConflictOfLocksInDerbyIsNoChange(t *testing.T) {
 	}
 
 	b := NewBaseline()
-	b.complete(logWithErrors(reports.Fail, ""))
-	if found := b.compareErrors(now).Differences; len(found) > 0 {
+	b.complete(logWithErrors(reports.Fail, ""), nil)
+	if found := newErrors(t, b, now); len(found) > 0 {
 		t.Errorf("expected no difference, found %v", found)
 	}
 }

@@ -16,8 +16,8 @@ import (
 // assignServers gives each scenario its server, and excludes the checks whose settings the source cannot provide. The result does not
 // depend on the machine, so that a baseline of another machine has the same answers.
 func assignServers(all []Suite, o Options) {
-	// A source that starts a server for each scenario needs no groups, and a budget has no time for starts.
-	formsGroups := !o.Source.CanStartNew() && o.Budget == 0 && checkFurther(o.Source, engine.Server{}) == nil
+	// A source that starts a server for each scenario needs no groups, and neither a budget nor a repetition has time for starts.
+	formsGroups := !o.Source.CanStartNew() && o.Budget == 0 && o.round == nil && checkFurther(o.Source, engine.Server{}) == nil
 
 	obstacles := map[string]error{} // by scenario
 	for i := range all {
@@ -48,6 +48,9 @@ func assignServers(all []Suite, o Options) {
 	exclude(all, reasons)
 }
 
+// switchesServer is the further server whose scenarios measure times, so that it needs a whole warm-up.
+const switchesServer = "switches"
+
 // serverFor returns the further server of a scenario that names none. The first server keeps the scenarios that measure time or wait.
 func serverFor(t engine.Scenario[*fixtures.Target], version string) *engine.Server {
 	// The fast start has another class loader, which hides some faults. The sweep reaches the most code, so it gets the usual loader.
@@ -63,7 +66,7 @@ func serverFor(t engine.Scenario[*fixtures.Target], version string) *engine.Serv
 	case t.Need == engine.NeedsCPU || sweep.ReadsLog(t.ID):
 		return ofSweep
 	case t.Class.ChangesWholeTarget():
-		return &engine.Server{Name: "switches"}
+		return &engine.Server{Name: switchesServer}
 	}
 	return nil
 }
@@ -92,7 +95,11 @@ func (e environment) WithServer(ctx context.Context, s engine.Server, use func(c
 
 	further := e
 	further.Source = furtherSource{Source: source, first: e}
-	if !s.HasSettings() { // a warm-up would count against the limits among the settings
+	switch {
+	case s.HasSettings(): // a warm-up would count against the limits among the settings
+	case s.Name == switchesServer:
+		further.warmUp(ctx, further.withAPI(target))
+	default:
 		further.loadClasses(ctx)
 	}
 

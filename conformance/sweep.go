@@ -26,7 +26,10 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 		Excluded: excluded.reason, ExcludedBy: excluded.obstacle, HasConsole: target.Console != "", HasLog: target.SQLErrors != nil,
 		IsStarted: isStarted, MayLeaveData: o.Destructive || isStarted, Forbidden: map[string]string{},
 		IsCluster: isCluster(target, d.shown), Settings: target.Settings, Feature: o.Source.Feature,
-		HasLogin: target.User != "",
+		HasLogin: target.User != "", ToolVersion: o.Header.Tool.Version,
+	}
+	if o.round != nil {
+		options.Round = &sweep.Round{Cases: o.round.Cases, Times: o.round.Times}
 	}
 	options.Subject = subjectOf(o, d, options.IsCluster)
 	options.Answers, options.Baseline = baselinesOf(o, d)

@@ -20,9 +20,11 @@ func Assemble(log *Log) *Run {
 		Canaries:     append([]Canary{}, log.Canaries...),
 	}
 	run.Unmatched = Apply(log.Expectations, run.Checks)
+	confirmation := confirmationOf(log)
+	run.Statements = append(run.Statements, confirmation.statements()...)
 	if h.Baseline != nil {
 		run.addErrors(log.End)
-		run.compareWith(h.Baseline, log.Expectations)
+		run.compareWith(h.Baseline, log.Expectations, confirmation)
 	}
 	markBlocked(run.Checks)
 	addSteps(run, log)
@@ -40,15 +42,15 @@ func Assemble(log *Log) *Run {
 	return run
 }
 
-// Complete returns the record that ends a log with all results. If the log has an end already, it keeps its clean-up, doubt and errors.
+// Complete returns the record that ends a log with all results. If the log has an end already, only its length and its exit code change.
 func Complete(log *Log, lasted time.Duration) End {
 	closed := *log
-	closed.End = &End{Lasted: lasted}
+	closed.End = &End{}
 	if log.End != nil {
-		closed.End.Cleanup = log.End.Cleanup
-		closed.End.Doubt = log.End.Doubt
-		closed.End.Errors = log.End.Errors
+		*closed.End = *log.End
 	}
+
+	closed.End.Lasted = lasted
 	closed.End.Exit = Assemble(&closed).Exit
 	return *closed.End
 }
@@ -81,7 +83,7 @@ func lasted(log *Log) time.Duration {
 // checkResults joins plan and results. An incomplete log may lack results.
 func checkResults(log *Log) []CheckResult {
 	results := make(map[string]Result, len(log.Results))
-	for _, r := range log.Results {
+	for _, r := range log.FinalResults() {
 		results[r.Check] = r
 	}
 	evidence := newEventIndex(log)

@@ -57,6 +57,12 @@ type BaselineComparison struct {
 	Compared      int `json:"compared,omitempty"`
 	Undecided     int `json:"undecided,omitempty"`
 	NotInBaseline int `json:"notInBaseline,omitempty"`
+	// Lacking counts the cases among NotInBaseline that the run of the baseline should have kept.
+	Lacking int `json:"lacking,omitempty"`
+	// NotKept counts the cases that a new baseline lacks, because the server was too slow. A run without a baseline can have it too.
+	NotKept int `json:"notKept,omitempty"`
+	// Repeated has the number of usable attempts at each case. Only the repetitions of suspects have it.
+	Repeated map[string]int `json:"repeated,omitempty"`
 
 	Differences []Difference `json:"differences,omitempty"`
 }
@@ -75,8 +81,9 @@ type Difference struct {
 	// Count is the number of intermittent errors, and Check a check that has met them. Other differences lack both.
 	Count int    `json:"count,omitempty"`
 	Check string `json:"check,omitempty"`
-	// IsLoss is true if those errors are lost writes.
-	IsLoss bool `json:"loss,omitempty"`
+	// IsLoss is true if those errors are lost writes or wrong data, and IsOpenAccess if they are forbidden requests that were carried out.
+	IsLoss       bool `json:"loss,omitempty"`
+	IsOpenAccess bool `json:"openAccess,omitempty"`
 	// IsEffect is true if a read after the request of the case differs.
 	IsEffect bool `json:"effect,omitempty"`
 	// Requests are that request and that read, as lines of a shell script, in which gRPC payloads are comments. Setup creates their data.
@@ -89,6 +96,8 @@ type Difference struct {
 	After  string `json:"after,omitempty"`
 	// Answer is absent from differences without two answers, and from reports of release 0.6.0.
 	Answer *AnswerChange `json:"answer,omitempty"`
+	// Attempts is absent from old data, from differences without two answers, and from reports up to release 0.7.0.
+	Attempts *Attempts `json:"attempts,omitempty"`
 	// Fails is true if the difference fails the run. Accepted is the reason of an expectation that accepts it.
 	Fails    bool   `json:"fails,omitempty"`
 	Accepted string `json:"accepted,omitempty"`
@@ -115,6 +124,10 @@ const (
 	NoRequest = "no-request"
 	// AnswersKept is for a check that does not apply, because it has only collected answers for a later comparison.
 	AnswersKept = "no-answers"
+	// NoUsableCase is for a check that is inconclusive, because the server was too slow to give a new baseline any of its answers.
+	NoUsableCase = "no-usable-case"
+	// LacksBaseline is for a check that is inconclusive, because a case differs from Nacos and the baseline has no answer for it.
+	LacksBaseline = "lacks-baseline"
 )
 
 // addErrors gives the new errors of the run to their checks.
@@ -131,8 +144,9 @@ func (r *Run) addErrors(end *End) {
 }
 
 // compareWith makes the run fail for what has changed since the baseline, and for nothing else. The expectations have been applied.
-func (r *Run) compareWith(b *Baseline, expectations []Expectation) {
+func (r *Run) compareWith(b *Baseline, expectations []Expectation, confirmation Confirmation) {
 	r.Baseline = &b.Run
+	r.Suspects = confirmation.Suspects
 	isStrict := slices.Contains(r.Selection.Tiers, "strict")
 	used := map[Acceptance]bool{}
 
@@ -142,6 +156,7 @@ func (r *Run) compareWith(b *Baseline, expectations []Expectation) {
 		c.Select = "--select " + c.ID // the command has the other flags, which must be those of the baseline
 		c.Expectation = b.standingOf(*c)
 		c.addDifferences(c.differenceOfVerdict(before, expectations))
+		c.applyDecisions(confirmation.suspectsOf(c.ID))
 		if c.Baseline == nil {
 			continue
 		}
@@ -207,9 +222,10 @@ func (c *CheckResult) addDifferences(more []Difference) {
 	c.Baseline = &copied
 }
 
-// doubtUndecided keeps a failure of the baseline from excusing the undecided cases of its check.
+// doubtUndecided keeps an excused failure from hiding the undecided cases of its check.
 func (c *CheckResult) doubtUndecided() {
-	if c.Baseline.Undecided == 0 || c.Expectation.Excuse != ExcuseFailedInBaseline {
+	isExcused := c.Expectation.Excuse == ExcuseFailedInBaseline || c.Expectation.Excuse == ExcuseCleared
+	if c.Baseline.Undecided == 0 || !isExcused {
 		return
 	}
 

@@ -61,6 +61,8 @@ func (d Difference) impact() impact {
 		return noImpact
 	case d.Kind != ChangedBehaviour:
 		return otherChange
+	case d.IsOpenAccess:
+		return accessAllowed
 	case d.IsLoss:
 		return wrongData
 	case d.Count > 0:

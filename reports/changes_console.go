@@ -32,10 +32,10 @@ func (r *Run) gateSummaries() []Statement {
 	return slices.DeleteFunc(r.statements(StatementSummary), func(s Statement) bool { return s.Topic == topicClients })
 }
 
-// gateNotes returns the share of tested routes, and what stays on the server.
+// gateNotes returns the results of the repetitions, the share of tested routes, and what stays on the server.
 func (r *Run) gateNotes() (notes []string) {
 	for _, s := range r.Statements {
-		if s.Topic == TopicSweep {
+		if s.Topic == TopicSweep || s.Topic == topicSuspects {
 			notes = append(notes, s.shortNote())
 		}
 	}

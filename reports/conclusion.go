@@ -41,10 +41,12 @@ func (r *Run) counts() string {
 func (r *Run) expectedFailures() (parts []string) {
 	isAccepted := func(d Difference) bool { return d.Accepted != "" }
 
-	var known, accepted int
+	var known, cleared, accepted int
 	for _, c := range r.Checks {
 		switch {
 		case groupOf(c) != knownFailure:
+		case c.Expectation.Excuse == ExcuseCleared:
+			cleared++
 		case c.Baseline != nil && slices.ContainsFunc(c.Baseline.Differences, isAccepted):
 			accepted++
 		default:
@@ -54,6 +56,9 @@ func (r *Run) expectedFailures() (parts []string) {
 
 	if known > 0 {
 		parts = append(parts, number(known, "known failure"))
+	}
+	if cleared > 0 {
+		parts = append(parts, fmt.Sprintf("%d cleared by repetition", cleared))
 	}
 	if accepted > 0 {
 		parts = append(parts, fmt.Sprintf("%d with an accepted change", accepted))

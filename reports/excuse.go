@@ -16,6 +16,7 @@ const (
 	ExcuseFailedInBaseline   Excuse = "failed-in-baseline"    // the baseline has the same symptoms
 	ExcuseDecidedByBaseline  Excuse = "decided-by-baseline"   // only the differences from the baseline count
 	ExcuseNoResultInBaseline Excuse = "no-result-in-baseline" // there is nothing to compare with
+	ExcuseCleared            Excuse = "cleared"               // the failure was not reproduced, or the old build has it too
 )
 
 // Unexcused decides whether a failure is excused, for all kinds of runs. It returns the symptoms that no expectation allows. The failure

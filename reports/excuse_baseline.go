@@ -23,7 +23,7 @@ func (b *Baseline) standingOf(c CheckResult) Standing {
 	switch {
 	case c.Expectation.Status != Unexpected || c.Verdict == HarnessError:
 		return c.Expectation
-	case hasUndecidedCases && c.Verdict == Inconclusive: // any of those cases could be a change
+	case (hasUndecidedCases || c.Code == LacksBaseline) && c.Verdict == Inconclusive: // any of those cases could be a change
 		return c.Expectation
 	case c.Code == DiffersFromNacos && !failed(before):
 		return Standing{Status: Expected, Excuse: ExcuseDecidedByBaseline, Reason: decidedByBaseline}

@@ -39,6 +39,11 @@ func (p *Progress) WarmingUp() {
 	fmt.Fprintln(p.out, "the server answers slowly: warming it up, for at most 30 s")
 }
 
+// Repeating prints that some checks run again after the run, and why.
+func (p *Progress) Repeating(checks int, purpose string) {
+	fmt.Fprintf(p.out, "%3.0fs  running %s again %s\n", time.Since(p.start).Seconds(), number(checks, "check"), purpose)
+}
+
 // RunStarted prints the plan and starts the display.
 func (p *Progress) RunStarted(plan Plan) {
 	p.mu.Lock()

@@ -276,6 +276,8 @@ type End struct {
 	Doubt string `json:"doubt,omitempty"`
 	// Errors has a difference for each route with errors that the baseline lacks, counted over all checks. It can be nil.
 	Errors *BaselineComparison `json:"errors,omitempty"`
+	// Confirmation is absent from runs that neither write nor compare a baseline, and from logs up to release 0.7.0.
+	Confirmation *Confirmation `json:"confirmation,omitempty"`
 }
 
 func (Header) kind() string      { return "header" }

@@ -38,6 +38,8 @@ type Run struct {
 	Upgrade *UpgradeResult `json:"upgrade,omitempty"`
 	// Baseline is the earlier run that this run is compared with. It is absent if there is none.
 	Baseline *BaselineRun `json:"baseline,omitempty"`
+	// Suspects are the differences and the new failures that the run has repeated. Cleared differences are only in this list.
+	Suspects []Suspect `json:"suspects,omitempty"`
 	// Statements are what readers must know besides the verdicts.
 	Statements []Statement `json:"statements,omitempty"`
 	Summary    Summary     `json:"summary"`
@@ -154,7 +156,7 @@ type Standing struct {
 	Reason string `json:"reason,omitempty"`
 	Link   string `json:"link,omitempty"`
 	// Excuse says why a result that is no pass is expected: known-failure, new-check, unconfirmed, failed-in-baseline,
-	// decided-by-baseline or no-result-in-baseline. Reports up to release 0.6.0 lack it.
+	// decided-by-baseline, no-result-in-baseline or cleared. Reports up to release 0.6.0 lack it.
 	Excuse Excuse `json:"excuse,omitempty"`
 	// NewSymptoms says for people how a failure goes beyond the known failure of its check.
 	NewSymptoms string `json:"newSymptoms,omitempty"`

@@ -29,11 +29,11 @@ const (
 )
 
 // FirstDetails returns the details that fit on the first screen, and MoreDetails the others. Notes come after that screen,
-// so only the note about repeated scenarios is shortened.
+// so only the notes about repetitions are shortened.
 func (s Statement) FirstDetails() []string {
 	const most = 5
 	details := s.attached()
-	isWhole := s.Kind == StatementNote && s.Topic != TopicRecordedAgain
+	isWhole := s.Kind == StatementNote && s.Topic != TopicRecordedAgain && s.Topic != topicSuspects
 	if isWhole || len(details) <= most+1 {
 		return details
 	}

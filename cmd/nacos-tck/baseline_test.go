@@ -67,3 +67,30 @@ func TestABaselineInAnotherPlaceGetsAdvice(t *testing.T) {
 		}
 	}
 }
+
+func TestOneCommandGatesABuildAgainstTheOldBuild(t *testing.T) {
+	t.Parallel()
+	g := NewWithT(t)
+
+	out := t.TempDir()
+	changed := run(t, "conformance", "--select", "ops.sweep.get-state.v1", "--line", "2.2", "--base", "2.5", "--out", out)
+	g.Expect(changed.code).To(Equal(reports.ExitFailed), changed.stdout+changed.stderr)
+	g.Expect(changed.stdout).To(MatchRegexp(`(?s)CHANGED: .*--base 2\.5 --baseline .*on both builds`))
+
+	same := run(t, "conformance", "--select", "ops.sweep.get-state.v1", "--line", "2.5", "--base", "2.5", "--baseline", filepath.Join(out, "base"))
+	g.Expect(same.code).To(Equal(reports.ExitExpected), same.stdout+same.stderr)
+	g.Expect(same.stderr).NotTo(ContainSubstring("old build"))
+}
+
+func TestAWrongBaseIsRefusedBeforeTheRunConnects(t *testing.T) {
+	t.Parallel()
+	server := "http://" + testenv.ClosedAddress(t)
+	results := t.TempDir()
+	os.WriteFile(filepath.Join(results, reports.LogFile), nil, 0o600)
+
+	for says, base := range map[string]string{
+		"found an empty name": "", "found no file": "missing.zip", "with --baseline": results, "for both": server, "9.9": "9.9",
+	} {
+		run(t, "conformance", "--target", server, "--base", base).check(t, reports.ExitUsage, says)
+	}
+}

@@ -104,7 +104,7 @@ func (e estimator[E]) leftOn(phases [][]Scenario[E], untilLoad time.Duration) ti
 		if stage >= exclusiveStage {
 			foreground = max(foreground, background)
 		}
-		if phase[0].Server != nil && needsCPU(phase) {
+		if phase[0].Server != nil && (e.options.Waits || needsCPU(phase)) {
 			foreground = max(foreground, untilLoad)
 		}
 

@@ -39,6 +39,8 @@ type Options struct {
 	NamedDefects bool
 	// OneTargetEach gives every exclusive and destructive scenario its own target.
 	OneTargetEach bool
+	// Copies makes the run record its scenarios several times; see Plan.ResultsOfCopies.
+	Copies Copies
 	// Budget bounds the planned length of the recording, 0 for no bound.
 	Budget time.Duration
 	// MaxLive limits how many scenarios run at once, 0 for DefaultMaxLive.

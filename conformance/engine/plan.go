@@ -62,7 +62,7 @@ func NewPlan[E any](suites []Suite[E], o Options) (*Plan[E], error) {
 	if err := p.choose(timelines); err != nil {
 		return nil, err
 	}
-	p.phases = phases(p.selected(suites), o)
+	p.phases = withCopies(phases(p.selected(suites), o), o)
 	p.fitBudget()
 	return p, nil
 }

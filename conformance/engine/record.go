@@ -25,8 +25,6 @@ type run[E any] struct {
 	choosing       sync.Mutex
 	repeated       []Scenario[E]
 	repeatedAtOnce int
-	// dropped is the scenario that is repeated because of a dropped connection. A run has at most one.
-	dropped string
 	// decoded is shared by the evaluation that chooses scenarios to repeat and the final one. Decoding takes most of their time.
 	decoded decodeCache
 
@@ -86,6 +84,9 @@ func (r serverRun[E]) runPhase(ctx context.Context, phase []Scenario[E], maxLive
 		}
 		running.Go(func() {
 			defer func() { <-slots }()
+			if t.delay > 0 {
+				pause(ctx, t.delay)
+			}
 			r.runScenario(ctx, t)
 		})
 	}

@@ -2,7 +2,6 @@ package engine
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -41,9 +40,9 @@ func (r serverRun[E]) repeat(ctx context.Context) {
 }
 
 // repeatAfterLoad waits for the end of the further targets, and records the scenarios a third time that still prove nothing. If all
-// second recordings waited for that end, every run would be longer.
+// second recordings waited for that end, every run would be longer. With Session.Confirm they do wait.
 func (r serverRun[E]) repeatAfterLoad(ctx context.Context) {
-	if r.awaitFurther == nil || r.Plan.options.Budget > 0 {
+	if r.awaitFurther == nil || r.Confirm != nil || r.Plan.options.Budget > 0 {
 		return
 	}
 
@@ -106,10 +105,7 @@ func (r serverRun[E]) planRepetition(ctx context.Context) (shared, alone []Scena
 	r.choosing.Lock()
 	defer r.choosing.Unlock()
 
-	if r.dropped == "" {
-		r.dropped = r.scenarioWithDroppedConnection()
-	}
-	shared, alone = r.scenariosToRepeat(r.dropped)
+	shared, alone = r.scenariosToRepeat()
 
 	lanes = 1
 	for lanes < len(shared) && phaseLength(shared, lanes) > max(repetitionTime, shared[0].Duration) {
@@ -126,14 +122,14 @@ func (r serverRun[E]) planRepetition(ctx context.Context) (shared, alone []Scena
 }
 
 // scenariosToRepeat returns them with the ids of their second recordings, the longest first.
-func (r serverRun[E]) scenariosToRepeat(dropped string) (shared, alone []Scenario[E]) {
+func (r serverRun[E]) scenariosToRepeat() (shared, alone []Scenario[E]) {
 	scenarios := r.foreground()
 	if !slices.ContainsFunc(scenarios, func(t Scenario[E]) bool { return t.Repeatable }) {
 		return nil, nil
 	}
 	doubtful := r.doubtfulScenarios()
 	for _, t := range scenarios {
-		if !t.Repeatable || (!doubtful[t.ID] && t.ID != dropped) {
+		if !t.Repeatable || !doubtful[t.ID] {
 			continue
 		}
 		t.ID += secondRecording
@@ -144,53 +140,6 @@ func (r serverRun[E]) scenariosToRepeat(dropped string) (shared, alone []Scenari
 		}
 	}
 	return shared, alone
-}
-
-// scenarioWithDroppedConnection returns the scenario that has lost an answer and fails a check which the baseline has passed.
-// It returns "" unless there is exactly one such scenario, because only a single dropped connection is no change.
-func (r serverRun[E]) scenarioWithDroppedConnection() string {
-	r.mu.Lock()
-	log := r.log
-	r.mu.Unlock()
-	if log.Header.Baseline == nil {
-		return ""
-	}
-
-	b := r.evaluationOf(&log)
-	var dropped []string
-	for _, t := range r.foreground() {
-		isNewFailure := func(c Check) bool {
-			hasPassed := log.Header.Baseline.Verdicts[c.ID] == reports.Pass
-			return hasPassed && !c.WithFaults && slices.Contains(c.Scenarios, t.ID) && b.evaluate(c).Verdict.IsFailure()
-		}
-		if t.Repeatable && b.hasLostOneConnection(t.ID) && slices.ContainsFunc(r.Plan.Checks(), isNewFailure) {
-			dropped = append(dropped, t.ID)
-		}
-	}
-
-	if len(dropped) != 1 {
-		return ""
-	}
-	return dropped[0]
-}
-
-// hasLostOneConnection reports whether a scenario lacks answers that one dropped connection explains: a single answer over HTTP, or any
-// answers over gRPC, where many requests share a connection.
-func (b *evaluation) hasLostOneConnection(scenario string) bool {
-	var overHTTP, overGRPC int
-	for e := range b.exchanges([]string{scenario}) {
-		var exchange struct{ Method, Err string }
-		_ = json.Unmarshal(e.Data, &exchange) // other data has no error
-
-		switch {
-		case exchange.Err == "":
-		case exchange.Method != "":
-			overHTTP++
-		default:
-			overGRPC = 1
-		}
-	}
-	return overHTTP+overGRPC == 1
 }
 
 // doubtfulScenarios returns those of inconclusive checks, and of checks that failed unexpectedly while something was slow or
@@ -274,7 +223,7 @@ func (b *evaluation) stalled(scenario string, stalls []stall) bool {
 	})
 }
 
-func repetitionNote[E any](scenarios []Scenario[E], lanes int, o Options, dropped string) reports.Statement {
+func repetitionNote[E any](scenarios []Scenario[E], lanes int, o Options) reports.Statement {
 	count := fmt.Sprintf("%d scenarios were", len(scenarios))
 	how := "alone"
 	if len(scenarios) == 1 {
@@ -293,9 +242,6 @@ func repetitionNote[E any](scenarios []Scenario[E], lanes int, o Options, droppe
 	if cause := o.disturbanceOf(writes); cause != "" {
 		why += ", or because " + cause
 	}
-	if slices.Contains(note.Details, dropped) {
-		why += ", or because a connection was dropped"
-	}
 	note.Text = fmt.Sprintf("%s recorded once more, %s, because %s.", count, how, why)
 	return note
 }
@@ -304,7 +250,8 @@ func repetitionNote[E any](scenarios []Scenario[E], lanes int, o Options, droppe
 func ScenarioOf(timeline string) string { return firstRecording(timeline) }
 
 func firstRecording(id string) string {
-	return strings.TrimSuffix(strings.TrimSuffix(id, secondRecording), thirdRecording)
+	scenario, _, _ := strings.Cut(id, "#")
+	return scenario
 }
 
 // again returns the check as it reads the second or third recordings of its scenarios, false if one of them is not complete.
@@ -364,7 +311,7 @@ func (b *evaluation) evaluateRepeated(repeated Check, first reports.Result) repo
 func (b *evaluation) isSecondNeedless(c Check, first reports.Result) bool {
 	isNeeded := func(id string) bool {
 		ranAfterwards := b.ends[id+secondRecording].Started >= b.ends[id].Ended
-		return ranAfterwards || b.log.Header.Target.InCluster || b.hasLostOneConnection(id) || b.stalled(id, stallsOfTool(b.log))
+		return ranAfterwards || b.log.Header.Target.InCluster || b.stalled(id, stallsOfTool(b.log))
 	}
 	return first.Verdict != reports.Inconclusive && !slices.ContainsFunc(c.Scenarios, isNeeded)
 }

@@ -29,6 +29,8 @@ type Session[E any] struct {
 	Doubt func() string
 	// CompareErrors gets the log with its results, and returns reports.End.Errors. It may be nil.
 	CompareErrors func(*reports.Log) *reports.BaselineComparison
+	// Confirm gets the log after that. It may repeat checks, and adds what it finds to the end of the log. It may be nil.
+	Confirm func(*reports.Log)
 }
 
 // Sink keeps the records of a run. An error ends the run.
@@ -62,7 +64,7 @@ func Run[E any](ctx context.Context, s Session[E]) (*reports.Log, error) {
 		r.log.End = cmp.Or(r.log.End, &reports.End{})
 		r.log.End.Doubt = r.Doubt()
 	}
-	r.evaluate()
+	r.evaluate(ctx)
 	if r.sinkErr != nil {
 		return nil, fmt.Errorf("the run ended because its log could not be kept: %w", r.sinkErr)
 	}
@@ -92,7 +94,7 @@ func (r *run[E]) record(ctx context.Context) {
 
 	r.recordOnAllServers(ctx)
 	if len(r.repeated) > 0 {
-		r.write(repetitionNote(r.repeated, r.repeatedAtOnce, r.Plan.options, r.dropped))
+		r.write(repetitionNote(r.repeated, r.repeatedAtOnce, r.Plan.options))
 	}
 
 	done()
@@ -118,7 +120,7 @@ func (r *run[E]) evaluationOf(log *reports.Log) *evaluation {
 }
 
 // evaluate writes the results.
-func (r *run[E]) evaluate() {
+func (r *run[E]) evaluate(ctx context.Context) {
 	for _, result := range r.evaluationOf(&r.log).results(r.Plan.Checks()) {
 		r.write(result)
 	}
@@ -129,5 +131,17 @@ func (r *run[E]) evaluate() {
 		r.log.End = cmp.Or(r.log.End, &reports.End{})
 		r.log.End.Errors = r.CompareErrors(&r.log)
 	}
+	if r.Confirm != nil && r.log.Stop == nil {
+		r.confirm(ctx)
+	}
 	r.write(reports.Complete(&r.log, time.Since(r.start)))
+}
+
+func (r *run[E]) confirm(ctx context.Context) {
+	r.log.End = cmp.Or(r.log.End, &reports.End{})
+	r.Confirm(&r.log)
+
+	if cause := context.Cause(ctx); cause != nil {
+		r.write(r.stopRecord(cause))
+	}
 }

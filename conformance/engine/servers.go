@@ -51,6 +51,11 @@ func (r *run[E]) recordOnAllServers(ctx context.Context) {
 
 	all := byServer(r.Plan.phases)
 	further.Go(func() {
+		if r.Plan.options.Waits {
+			r.startAfterTimedScenarios(ctx, all[1:], &further)
+			return
+		}
+
 		for _, phases := range all[1:] {
 			// While the first target measures time, the others start one after the other.
 			started := make(chan struct{})
@@ -67,6 +72,32 @@ func (r *run[E]) recordOnAllServers(ctx context.Context) {
 		first.awaitFurther = further.Wait
 	}
 	first.recordAndWatch(ctx)
+}
+
+// startAfterTimedScenarios starts the further targets when the first target has measured its times. Targets that measure times
+// themselves come last, so that no start is under way when their scenarios begin.
+func (r *run[E]) startAfterTimedScenarios(ctx context.Context, targets [][][]Scenario[E], running *sync.WaitGroup) {
+	<-r.loadAllowed
+
+	for _, isTimed := range []bool{false, true} {
+		var starts []chan struct{}
+		for _, phases := range targets {
+			if slices.ContainsFunc(slices.Concat(phases...), measuresTime) == isTimed {
+				started := make(chan struct{})
+				starts = append(starts, started)
+				running.Go(func() { r.recordOnFurther(ctx, phases, started) })
+			}
+		}
+
+		for _, started := range starts {
+			<-started
+		}
+	}
+}
+
+// measuresTime is false for a scenario that restarts its target, and so needs no warm target.
+func measuresTime[E any](t Scenario[E]) bool {
+	return t.Need == "" && t.Repeatable && t.RestartsAfter == 0
 }
 
 // recordOnFurther starts the target of the phases, and records them. It closes started when the start has ended.
@@ -143,6 +174,10 @@ func (r serverRun[E]) recordPhases(ctx context.Context) {
 	}
 
 	r.allowLoad()
+	if r.Confirm != nil && r.awaitFurther != nil { // the second recordings then meet no start and no load
+		r.awaitFurther()
+	}
+
 	r.repeat(ctx)
 	r.repeatAfterLoad(ctx)
 	r.runPhase(ctx, last, 1)

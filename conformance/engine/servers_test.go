@@ -74,6 +74,7 @@ func TestScenariosStartWhenTheyHaveWhatTheyNeed(t *testing.T) {
 	quiet := of(engine.Quiet, lasting("a.quiet", 5*time.Second))
 	load := needing(engine.NeedsCPU, lasting("a.load", 100*time.Second))
 	exclusive := of(engine.Exclusive, lasting("a.switch", 20*time.Second))
+	exclusive.Repeatable = true
 	slow := lasting("a.slow", 200*time.Second)
 	slow.Group = "slow"
 	waiting := needing(engine.NeedsTime, slow)
@@ -88,8 +89,8 @@ func TestScenariosStartWhenTheyHaveWhatTheyNeed(t *testing.T) {
 		"one server": {
 			1, []timeline{timed, quiet, waiting, load, exclusive}, starts{"a.timed": 0, "a.slow": 0, "a.quiet": 40, "a.load": 45, "a.switch": 200},
 		},
-		"further servers":              {2, spread, starts{"a.timed": 0, "a.slow": 0, "a.quiet": 40, "a.load": 45, "a.switch": 10}},
-		"little memory":                {1, spread, starts{"a.timed": 0, "a.slow": 0, "a.quiet": 40, "a.load": 45, "a.switch": 150}},
+		"further servers":              {2, spread, starts{"a.timed": 0, "a.slow": 0, "a.quiet": 40, "a.load": 50, "a.switch": 55}},
+		"little memory":                {1, spread, starts{"a.timed": 0, "a.slow": 0, "a.quiet": 40, "a.load": 50, "a.switch": 155}},
 		"an idle first server":         {1, []timeline{onServer("x", load)}, starts{"a.load": 0}},
 		"a slow group that needs more": {1, []timeline{timed, slow}, starts{"a.timed": 0}},
 	} {

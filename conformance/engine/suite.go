@@ -86,6 +86,9 @@ type Scenario[E any] struct {
 	// Run acts on the target. It must return soon after ctx ends. An error made by Untestable means that a
 	// prerequisite was missing; any other error is a defect of the scenario, and its checks are harness-error.
 	Run func(ctx context.Context, env E, rec *Recorder) error
+
+	// delay comes before the start of a copy.
+	delay time.Duration
 }
 
 // Check evaluates one or more recorded scenarios.

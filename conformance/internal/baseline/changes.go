@@ -58,27 +58,25 @@ func (c Change) Detail() string {
 	return fmt.Sprintf("%s was %s, and is %s", subject, values[0], values[1])
 }
 
-// DependsOnOrder reports whether other random names could have made the change.
-func (c Change) DependsOnOrder() bool {
-	return c.Kind == OfOrder || (c.After.IsPage && c.Kind != OfStatus)
-}
-
 func (c Change) isAt(other Change) bool { return c.Answer == other.Answer && c.Path == other.Path }
 
-// explains reports whether a property that varies is the reason for a change.
+// explains reports whether a property that varies is the reason for a change. Two statuses explain no third status, and no content.
 func (c Change) explains(other Change) bool {
-	return c.Answer == other.Answer && (c.Kind == OfStatus || general(c.Path) == general(other.Path))
+	if c.Kind == OfStatus {
+		return c.isAt(other) && c.New == other.New
+	}
+	return c.Answer == other.Answer && general(c.Path) == general(other.Path)
 }
 
 // Changes returns what all attempts answer differently than the baseline. It leaves out what the attempts of the baseline disagree on.
 func (f *File) Changes(old Case, attempts []Attempt) []Change {
-	first := old.Attempts[0]
+	first := f.nearest(old, attempts[len(attempts)-1])
 	all := f.between(first, attempts[len(attempts)-1])
 	if len(all) == 0 {
 		return nil
 	}
 
-	varying := f.between(first, old.Attempts[len(old.Attempts)-1])
+	varying := f.between(old.Attempts[0], old.Attempts[len(old.Attempts)-1])
 	all = slices.DeleteFunc(all, func(c Change) bool {
 		isNoise := isRelation(c.Old) && isRelation(c.New) && f.varying().has(c.After, c.Path)
 		return isNoise || slices.ContainsFunc(varying, func(v Change) bool { return v.explains(c) })
@@ -92,6 +90,23 @@ func (f *File) Changes(old Case, attempts []Attempt) []Change {
 		})
 	}
 	return f.withoutFalseOrders(all, first, attempts[len(attempts)-1])
+}
+
+// nearest returns the attempt of the baseline with the statuses of a new attempt, or else the first attempt.
+func (f *File) nearest(old Case, now Attempt) Attempt {
+	hasOtherStatus := func(a Attempt) bool {
+		return slices.ContainsFunc(f.between(a, now), func(c Change) bool { return c.Kind == OfStatus })
+	}
+	if len(old.Attempts) > 1 && hasOtherStatus(old.Attempts[0]) && !hasOtherStatus(old.Attempts[1]) {
+		return old.Attempts[1]
+	}
+	return old.Attempts[0]
+}
+
+// MayVary reports whether the old build may show a change too, although the attempts at its case agree. route has the method and the path.
+func (f *File) MayVary(c Change, route string) bool {
+	hasWrongData := slices.ContainsFunc(f.Errors, func(e Error) bool { return e.Route == route && e.Kind == WrongData })
+	return hasWrongData || f.mayAgreeByChance(c)
 }
 
 // mayAgreeByChance reports whether the baseline may show only by chance no variation in the subject of a change. That is so for a value

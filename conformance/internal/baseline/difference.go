@@ -1,6 +1,8 @@
 package baseline
 
 import (
+	"slices"
+
 	"cmp"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
@@ -29,6 +31,41 @@ func (c Change) Difference() reports.Difference {
 			MayVary: c.mayVary(),
 		},
 	}
+}
+
+// OpensAccess reports whether the server has let a request in that it should forbid. An ordinary error about the data shows that too.
+func (c Change) OpensAccess() bool {
+	class := c.After.class()
+	return !c.isBlocked && c.Answer == 0 && c.Before.Outcome == compare.Forbidden && (class == reports.AnswerSuccess || class == reports.AnswerNotFound)
+}
+
+// IsOfStoredData reports whether a read shows other items, or other values that requests write. A server sets the health by itself.
+func (c Change) IsOfStoredData() bool {
+	isAboutItem := func(a Answer) bool { return a.class() == reports.AnswerSuccess || a.class() == reports.AnswerNotFound }
+	name := compare.PropertyOf(general(c.Path))
+
+	switch {
+	case c.isBlocked || c.After.IsWrite || !isAboutItem(c.Before) || !isAboutItem(c.After):
+		return false
+	case c.Kind == OfStatus:
+		return c.Before.class() != c.After.class()
+	case c.Kind == OfValue:
+		return name != "healthy" && (slices.Contains(compare.Stored, name) || c.New == "")
+	}
+	return c.Kind == OfEntries && !c.After.IsPage
+}
+
+// IsToError reports whether a server error, or a missing answer, has replaced another answer.
+func (c Change) IsToError() bool {
+	return c.Kind == OfStatus && c.Before.errorKind() == "" && c.After.errorKind() != ""
+}
+
+// NewError returns the kind of such an error, and "" for all other changes and for timeouts.
+func (c Change) NewError() string {
+	if !c.IsToError() || MayBeTimeout(0, string(c.After.Body)) {
+		return ""
+	}
+	return c.After.errorKind()
 }
 
 func (a Answer) side(value string) reports.AnswerSide {

@@ -1,6 +1,7 @@
 package baseline
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -20,6 +21,10 @@ import (
 const (
 	NoAnswer  = "no answer"
 	LostWrite = "lost write"
+	// WrongData is a value that no request has written, or that is stale or missing after the write was visible.
+	WrongData = "wrong data"
+	// OpenAccess is a forbidden request that the server has carried out.
+	OpenAccess = "open access"
 )
 
 // MayBeTimeout reports whether an error can be a timeout within an overloaded server. With Derby, simultaneous inserts can
@@ -28,7 +33,7 @@ func MayBeTimeout(took time.Duration, body string) bool {
 	return took > 3*time.Second || strings.Contains(body, "A lock could not be obtained within the time requested")
 }
 
-// Error is one request that a server has failed.
+// Error is one request that a server has failed, or has answered wrongly.
 type Error struct {
 	// Route is the method with the path, or the payload type.
 	Route string `json:"route"`
@@ -36,6 +41,9 @@ type Error struct {
 	// Place is a case of the sweep, or a step of a scenario. Check is a check that has sent the request.
 	Place string `json:"place"`
 	Check string `json:"check"`
+	// Change is the cause of the change from the usual answer of the case, and Detail its values. Most server errors lack both.
+	Change string `json:"change,omitempty"`
+	Detail string `json:"detail,omitempty"`
 	// IsIntermittent is true if the same request has worked in another attempt.
 	IsIntermittent bool `json:"intermittent,omitempty"`
 	// IsTimeout is the result of MayBeTimeout. A timeout never fails a run. In a baseline, it shows that its place can have errors.
@@ -47,8 +55,13 @@ type Error struct {
 func (e Error) isLike(other Error) bool { return e.Kind == other.Kind && e.Place == other.Place }
 
 func (e Error) cause() string {
-	if e.Kind == LostWrite {
+	switch e.Kind {
+	case LostWrite:
 		return e.Route + " loses some writes"
+	case WrongData:
+		return e.Route + " returns wrong data for some requests"
+	case OpenAccess:
+		return e.Route + " carries out some forbidden requests"
 	}
 	return e.Route + " fails some requests"
 }
@@ -104,11 +117,9 @@ func (a Attempt) IsComplete() bool {
 	return !a.IsBlocked && !slices.ContainsFunc(a.answers(), func(answer Answer) bool { return answer.Outcome == compare.Unanswered })
 }
 
-// NewErrors returns a difference for each route that has failed repeatedly in a run, at places where it has not failed in the baseline.
+// NewErrors returns a difference for each route that has failed repeatedly in a run, at places where it has not failed on the old build.
 // The errors of the checks in leftOut are neither new nor gone.
-func (f *File) NewErrors(found []Error, tool reports.Tool, leftOut map[string]bool) (all []reports.Difference) {
-	const fewestErrors = 3
-
+func (f *File) NewErrors(found, onOld []Error, tool reports.Tool, leftOut map[string]bool) (all []reports.Difference) {
 	// Some requests always get an error. The baseline knows them only if it has kept its errors, and has sent the same requests.
 	isKnowable := func(e Error) bool {
 		verdict := f.Verdicts[e.Check]
@@ -116,17 +127,44 @@ func (f *File) NewErrors(found []Error, tool reports.Tool, leftOut map[string]bo
 		return !e.IsTimeout && !e.IsNewPlace && !leftOut[e.Check] && (e.IsIntermittent || hasSameRequests)
 	}
 
-	before, now := byCause(f.Errors), byCause(found)
+	before, now := byCause(onOld), byCause(found)
 	for _, cause := range slices.Sorted(maps.Keys(now)) {
-		added := slices.DeleteFunc(without(now[cause], before[cause]), func(e Error) bool { return !isKnowable(e) })
+		// An error of the old build belongs to its place if it comes each time. The others show how often the route fails by chance.
+		var usual []Error
+		var byChance int
+		for _, e := range before[cause] {
+			switch {
+			case e.IsTimeout || (!e.IsIntermittent && slices.ContainsFunc(now[cause], e.isLike)):
+				usual = append(usual, e)
+			case !leftOut[e.Check]:
+				byChance++
+			}
+		}
 
-		// Errors of the baseline that have not come again show that the route fails by chance, at other places in each run.
-		gone := slices.DeleteFunc(without(before[cause], now[cause]), func(e Error) bool { return e.IsTimeout || leftOut[e.Check] })
-		if len(added) >= fewestErrors*(1+len(gone)) {
+		added := slices.DeleteFunc(without(now[cause], usual), func(e Error) bool { return !isKnowable(e) })
+		if isExcess(added, byChance) {
 			all = append(all, differenceOf(added))
 		}
 	}
 	return all
+}
+
+// isExcess reports whether errors with one cause are clearly more than the old build has. One open access is too many.
+func isExcess(errors []Error, onOld int) bool {
+	const factor = 3
+	isNewAccess := onOld == 0 && len(errors) > 0 && errors[0].Kind == OpenAccess
+	return isNewAccess || len(errors) >= factor*(1+onOld)
+}
+
+// ChecksWith returns the checks that have met the errors behind some results of NewErrors.
+func ChecksWith(differences []reports.Difference, errors []Error) (checks []string) {
+	causes := byCause(errors)
+	for _, d := range differences {
+		for _, e := range causes[d.Cause] {
+			checks = append(checks, e.Check)
+		}
+	}
+	return checks
 }
 
 func byCause(errors []Error) map[string][]Error {
@@ -155,8 +193,9 @@ func differenceOf(errors []Error) reports.Difference {
 	value := strings.Join(slices.Sorted(maps.Keys(kinds)), ", ")
 	return reports.Difference{
 		Case: first.Route, Route: first.Route, Kind: reports.ChangedBehaviour, Cause: first.cause(),
-		Value: value, Count: len(errors), Check: first.Check, IsLoss: first.Kind == LostWrite,
+		Value: value, Count: len(errors), Check: first.Check,
+		IsLoss: first.Kind == LostWrite || first.Kind == WrongData, IsOpenAccess: first.Kind == OpenAccess,
 		Detail: fmt.Sprintf("%d errors that the baseline does not have (%s), in: %s",
-			len(errors), value, plaintext.List(slices.Sorted(maps.Keys(places)), "; ", mostPlaces)),
+			len(errors), cmp.Or(first.Detail, value), plaintext.List(slices.Sorted(maps.Keys(places)), "; ", mostPlaces)),
 	}
 }

@@ -34,6 +34,9 @@ func TestWhichErrorsAreNew(t *testing.T) {
 		"slow errors that are gone":     {at("abc", Error{IsTimeout: true}), at("def", Error{}), 1},
 		"another kind":                  {at("a", plain), at("aaa", Error{Kind: LostWrite}), 1},
 		"as flaky as before":            {at("ab", plain), at("cdefg", plain), 0},
+		"one open access":               {none, at("a", Error{Kind: OpenAccess}), 1},
+		"as open as before":             {at("b", Error{Kind: OpenAccess}), at("aa", Error{Kind: OpenAccess}), 0},
+		"a rare error becomes frequent": {at("a", Error{IsIntermittent: true}), at("aaaaaa", Error{IsIntermittent: true}), 1},
 		"a narrower selection":          {at("ab", Error{Check: "unselected"}), at("cde", plain), 1},
 		"much flakier":                  {at("ab", plain), at("cdefghijk", plain), 1},
 		"cases that the baseline lacks": {none, at("abc", Error{IsNewPlace: true}), 0},
@@ -42,7 +45,7 @@ func TestWhichErrorsAreNew(t *testing.T) {
 		"release 0.6.0, with answers":   {nil, at("abc", Error{IsIntermittent: true}), 1},
 	} {
 		f := &File{Errors: test.before, Verdicts: map[string]reports.Verdict{"": reports.Pass}}
-		if found := f.NewErrors(test.now, reports.Tool{}, map[string]bool{"unselected": true}); len(found) != test.differences {
+		if found := f.NewErrors(test.now, test.before, reports.Tool{}, map[string]bool{"unselected": true}); len(found) != test.differences {
 			t.Errorf("%s: expected %d differences, found %v", name, test.differences, found)
 		}
 	}

@@ -58,6 +58,8 @@ type File struct {
 	clock *clock
 	// marked has the properties that the user has marked as varying.
 	marked []Varying
+	// completed has the checks for which Completed has got all answers.
+	completed []string
 	// varying has the properties that the two attempts at any case disagree on.
 	varying func() set
 }

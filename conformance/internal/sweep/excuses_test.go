@@ -37,9 +37,10 @@ func (m mutant) runAgainst(t *testing.T, old *baseline.File, accepted []reports.
 	})
 
 	s.options.Answers.Errors = append([]baseline.Error{}, ErrorsIn(log.Events)...)
+	s.options.Answers.Errors = slices.DeleteFunc(s.options.Answers.Errors, func(e baseline.Error) bool { return e.Change != "" }) // no suspect is cleared here
 	if old != nil {
 		log.Header.Baseline = &reports.Baseline{Verdicts: old.Verdicts, Symptoms: old.Symptoms, Accepted: accepted}
-		log.End.Errors = &reports.BaselineComparison{Differences: old.NewErrors(s.options.Answers.Errors, reports.Tool{}, nil)}
+		log.End.Errors = &reports.BaselineComparison{Differences: old.NewErrors(s.options.Answers.Errors, old.Errors, reports.Tool{}, nil)}
 	}
 
 	log = engine.EvaluateLog([]engine.Check{check}, log, engine.LatenessPolicy{})

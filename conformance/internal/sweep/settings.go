@@ -39,7 +39,7 @@ func (s *Sweep) settingScenarios() (all []engine.Scenario[*fixtures.Target]) {
 
 // plannedOn returns the cases of the planned checks.
 func (s *Sweep) plannedOn(server *testcase.FurtherServer) testcase.ServerCases {
-	isUnplanned := func(c *testcase.Case) bool { return !s.planned[c.Check()] }
+	isUnplanned := func(c *testcase.Case) bool { return !s.planned[c.Check()] || s.oracle.IsLeftOut(c) }
 	onNewServer, withData := s.line.ListCasesOn(server)
 
 	return testcase.ServerCases{

@@ -44,6 +44,9 @@ func ReadsLog(scenario string) bool { return scenario == requestsScenario || sce
 // Subject says which recordings hold for a server, and how closely.
 type Subject = judge.Subject
 
+// Round has the suspects that a run repeats.
+type Round = judge.Round
+
 // Options describe the server.
 type Options struct {
 	Subject Subject
@@ -74,6 +77,10 @@ type Options struct {
 	Answers *baseline.File
 	// Baseline has the answers of an earlier run, or is nil. It needs Answers.
 	Baseline *baseline.File
+	// ToolVersion is the release of this program.
+	ToolVersion string
+	// Round limits some checks to their suspects, and repeats those. It needs Baseline. It is nil in a main run.
+	Round *Round
 }
 
 // Sweep is the sweep of one run.
@@ -104,10 +111,12 @@ func newSweep(o Options, standard *judge.Standard) *Sweep {
 		Line: standard.Line, HasConsole: o.HasConsole, IsCluster: o.IsCluster, Settings: o.Settings,
 		IsStarted: o.IsStarted, MayLeaveData: o.MayLeaveData, Forbidden: o.Forbidden, Feature: o.Feature,
 	}
-	return &Sweep{
-		options: o, line: standard.Line, standard: standard, deployment: d,
-		oracle: &judge.Oracle{Standard: standard, Baseline: o.Baseline, Deployment: d},
+
+	oracle := &judge.Oracle{Standard: standard, Baseline: o.Baseline, Deployment: d, ToolVersion: o.ToolVersion}
+	if o.Round != nil {
+		oracle.Round = *o.Round
 	}
+	return &Sweep{options: o, line: standard.Line, standard: standard, deployment: d, oracle: oracle}
 }
 
 func (s *Sweep) newRun(target *fixtures.Target) *send.Run {
@@ -149,7 +158,27 @@ func (s *Sweep) Select(plan reports.Plan) {
 	for _, c := range plan.Checks {
 		if c.Area == Area && c.Applies && c.NotRun == "" {
 			s.planned[c.ID] = true
-			s.selected[c.Reads[0]] = append(s.selected[c.Reads[0]], s.casesOf(c.ID)...)
+			cases := slices.DeleteFunc(slices.Clone(s.casesOf(c.ID)), s.oracle.IsLeftOut)
+			s.selected[c.Reads[0]] = append(s.selected[c.Reads[0]], cases...)
+		}
+	}
+
+	if s.options.Round != nil && s.options.IsStarted {
+		s.addBlankUsers()
+	}
+}
+
+// addBlankUsers gives the repetition of harmful cases the users that the main run has created before those cases.
+func (s *Sweep) addBlankUsers() {
+	scenario := scenarioOf(description.AuthArea, testcase.SpoilsServer)
+	for _, r := range description.Find("create-user") {
+		example := &testcase.Case{Route: r, Risk: testcase.SpoilsServer}
+		hasRun := s.options.Baseline == nil || s.options.Baseline.Verdicts[example.Check()] != ""
+
+		for _, c := range testcase.InPhases(s.casesOf(example.Check()))[0] {
+			if hasRun && !slices.Contains(s.selected[scenario], c) {
+				s.selected[scenario] = append(s.selected[scenario], c)
+			}
 		}
 	}
 }

@@ -37,7 +37,7 @@ func (f *ResultFlags) ReadExpectations(checks []engine.Check) (*fixtures.Expecta
 	if f.expectations == "" {
 		return &fixtures.Expectations{}, nil
 	}
-	if isOfEarlierRun(f.expectations) {
+	if IsOfEarlierRun(f.expectations) {
 		return nil, exit.Usage("--expectations: expected a file of known failures, found the results of a run in %s: "+
 			"write such a file with --write-expectations, or give the results to conformance --baseline", f.expectations)
 	}
@@ -56,8 +56,8 @@ func (f *ResultFlags) ReadExpectations(checks []engine.Check) (*fixtures.Expecta
 	return known, nil
 }
 
-// isOfEarlierRun reports whether a path names a directory of --out, or a baseline.
-func isOfEarlierRun(path string) bool {
+// IsOfEarlierRun reports whether a path names a directory of --out, or a baseline.
+func IsOfEarlierRun(path string) bool {
 	_, err := os.Stat(filepath.Join(path, reports.LogFile))
 	return err == nil || filepath.Base(path) == "baseline.json.gz"
 }

@@ -28,14 +28,23 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// conformanceFlags are the flags as given.
+// conformanceFlags are the flags as given, and what follows from them.
 type conformanceFlags struct {
 	target    cli.TargetFlags
 	selection cli.SelectionFlags
 	oneWay    bool
 	console   string
 	baseline  string
+	base      string
 	cli.ResultFlags
+
+	// tested and old are the two builds, each with the flags that its kind can have. old is nil without --base.
+	tested cli.TargetFlags
+	old    *cli.TargetFlags
+	// testsBothAsRunning is true if only one build is a running server, and no stored baseline has more than its checks.
+	testsBothAsRunning bool
+	// madeBaseline is the directory with the baseline that this command has made, or empty.
+	madeBaseline string
 }
 
 // New returns the command "conformance".
@@ -55,7 +64,7 @@ server add up to three minutes, and run only with --destructive or on a server t
 
 ` + help.ExitCodes,
 		Example: `  nacos-tck conformance --target http://127.0.0.1:8848 --out results
-  nacos-tck conformance --dist pull-request.zip --baseline results          # fail for what has changed since that run
+  nacos-tck conformance --dist pull-request.zip --base main.zip             # fail for what has changed since that build
   nacos-tck conformance --target nacos-0,nacos-1,nacos-2 --select cluster   # do the nodes agree?
   nacos-tck conformance --target nacos-0 --write-expectations known.yaml    # list today's failures as known failures
   nacos-tck conformance --target nacos-0 --expectations known.yaml          # fail only for new ones
@@ -79,7 +88,8 @@ server add up to three minutes, and run only with --destructive or on a server t
 			"the run then sends more cases, and takes minutes"
 		flags.Lookup("expectations").Usage = "`file` with the known failures and the accepted changes"
 		flags.Lookup("write-expectations").Usage = "write such a `file` from the failures and changes of this run"
-		flags.StringVar(&f.baseline, "baseline", "", "fail only for what has changed since the run whose --out is this `directory`; --select can repeat a part of it")
+		flags.StringVar(&f.base, "base", "", "fail only for what has changed since this old `build`: a distribution, an image, a URL, or a command with {port}")
+		flags.StringVar(&f.baseline, "baseline", "", "take the answers of the old build from the run whose --out is this `directory`")
 	})
 	c.AddCommand(newExplore())
 	return c
@@ -88,7 +98,7 @@ server add up to three minutes, and run only with --destructive or on a server t
 // run checks flags and files, then connects to the server and tests it.
 func (f *conformanceFlags) run(c *cobra.Command) error {
 	options, err := f.selection.Options()
-	if err := cmp.Or(err, f.target.Complete()); err != nil {
+	if err := cmp.Or(err, f.completeTargets(c)); err != nil {
 		return err
 	}
 	if _, _, err := net.SplitHostPort(f.console); f.console != "" && err != nil {
@@ -113,6 +123,8 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 	}
 	cli.WarnAbout(c, known)
 
+	isMixed := f.old != nil && f.old.IsOwned() != f.tested.IsOwned()
+	f.testsBothAsRunning = isMixed && (baseline == nil || baseline.CheckSelection(options.Selection()) == nil)
 	if err := f.checkSelection(baseline, options); err != nil {
 		return err
 	}
@@ -120,16 +132,27 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 		return err
 	}
 	if f.target.InCluster {
-		return f.RunInPod(c, &f.target, "conformance")
+		return f.RunInPod(c, &f.tested, "conformance")
 	}
 
 	needs := target.Options{Unsupported: known.DeclaresUnsupported(), LogDir: f.Out, Console: f.console == ""}
-	return f.target.Use(c, needs, func(servers *target.Servers) error {
-		code, err := f.test(c, conformance.Options{
-			Options: options, Source: servers.Source, SDK: nacossdk.SDK{}, Expectations: known.Reports(), Catalogue: known.Catalogue,
-			OneWay: f.oneWay, Sweep: true, Baseline: baseline, Accepted: known.Acceptances(), AcceptedFile: c.Flag("expectations").Value.String(),
-			Varying: known.Varying,
-		}, known)
+	o := conformance.Options{
+		Options: options, SDK: nacossdk.SDK{}, Expectations: known.Reports(), Catalogue: known.Catalogue,
+		OneWay: f.oneWay, Sweep: true, Baseline: baseline, Accepted: known.Acceptances(), AcceptedFile: c.Flag("expectations").Value.String(),
+		Varying: known.Varying,
+	}
+	if f.old != nil && baseline == nil {
+		o.Baseline, err = f.testBase(c, o, needs)
+		if err != nil {
+			return err
+		}
+	}
+
+	return f.tested.Use(c, needs, func(servers *target.Servers) error {
+		o.Source = f.limited(servers.Source, needs)
+		f.addBuilds(&o, servers, needs)
+
+		code, err := f.test(c, o, known)
 		return cmp.Or(err, exit.With(code, nil))
 	})
 }
@@ -161,7 +184,7 @@ func (f *conformanceFlags) checkSelection(baseline *conformance.Baseline, o engi
 		return nil
 	}
 
-	o.Destructive = o.Destructive || f.target.IsOwned()
+	o.Destructive = o.Destructive || (f.tested.IsOwned() && !f.testsBothAsRunning)
 	if err := baseline.CheckSelection(o.Selection()); err != nil {
 		return exit.Usage("--baseline: %w", err)
 	}
@@ -170,9 +193,16 @@ func (f *conformanceFlags) checkSelection(baseline *conformance.Baseline, o engi
 
 // command returns the command that repeats a part of the run if --select is added. A baseline needs all other flags of the selection.
 func (f *conformanceFlags) command(c *cobra.Command) string {
-	words := []string{f.target.Command("nacos-tck", "conformance")}
-	if f.baseline == "" {
+	words := []string{f.tested.Command("nacos-tck", "conformance")}
+	if f.baseline == "" && f.old == nil {
 		return words[0]
+	}
+
+	if f.old != nil {
+		words = append(words, "--base", plaintext.ShellWord(f.old.Hide(f.tested.Hide(f.base))))
+	}
+	if f.madeBaseline != "" {
+		words = append(words, "--baseline", plaintext.ShellWord(f.madeBaseline))
 	}
 
 	for _, name := range []string{"console", "one-way", "level", "tier", "label", "all", "destructive", "defects", "budget", "baseline", "expectations"} {
@@ -215,8 +245,6 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 	if o.Baseline != nil && f.target.Line == "" && !f.target.IsReference() {
 		o.Baseline.TestAsBaseline(target)
 	}
-	o.Header = headerOf(target, f.command(c))
-	o.Observer = reports.NewProgress(c.ErrOrStderr(), cli.IsTerminal(c.ErrOrStderr()))
 	if f.Out != "" {
 		sink, openErr := reports.CreateLog(f.Out) // err is the one that the deferred function joins
 		if openErr != nil {
@@ -227,10 +255,7 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 		o.Keep = conformance.NewBaseline()
 	}
 	load := conformance.MeasureLoad(target)
-	log, err := conformance.Run(c.Context(), o)
-	if _, isHarmful := errors.AsType[*harm.Risk](err); isHarmful {
-		return 0, exit.With(reports.ExitTarget, err)
-	}
+	log, err := record(c, o, f.command(c))
 	if err != nil {
 		return 0, err
 	}
@@ -249,6 +274,18 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 		fmt.Fprintln(c.ErrOrStderr(), step)
 	}
 	return run.Exit, nil
+}
+
+// record runs the tests, and shows their progress.
+func record(c *cobra.Command, o conformance.Options, command string) (*reports.Log, error) {
+	o.Header = headerOf(o.Source.Target(), command)
+	o.Observer = reports.NewProgress(c.ErrOrStderr(), cli.IsTerminal(c.ErrOrStderr()))
+
+	log, err := conformance.Run(c.Context(), o)
+	if _, isHarmful := errors.AsType[*harm.Risk](err); isHarmful {
+		return nil, exit.With(reports.ExitTarget, err)
+	}
+	return log, err
 }
 
 func (f *conformanceFlags) saveBaseline(kept *conformance.Baseline) error {

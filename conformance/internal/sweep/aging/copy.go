@@ -47,6 +47,8 @@ type oldCopy struct {
 	commands []string
 	// doubt says why the further answers prove no change. It is empty as a rule.
 	doubt string
+	// wasSlow is true if the doubt is about a time, so that the copy may age well with less load.
+	wasSlow bool
 }
 
 // origin is the interval from which the ages of a stage count.
@@ -73,6 +75,7 @@ func (c *oldCopy) noteDoubt(format string, args ...any) {
 // limit notes a doubt if something has taken too long.
 func (c *oldCopy) limit(what string, took, longest time.Duration) {
 	if took > longest {
+		c.wasSlow = c.wasSlow || c.doubt == ""
 		c.noteDoubt("%s took %s", what, took.Round(time.Second))
 	}
 }

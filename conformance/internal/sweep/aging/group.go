@@ -2,6 +2,7 @@ package aging
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
@@ -22,6 +23,10 @@ func (g oldGroup) reads() []oldRead { return g.copies[0].reads }
 
 func (g oldGroup) caseID(stage, read int) string {
 	return fmt.Sprintf("%s (%s, %s)", g.reads()[read].name, g.name, g.item.Stages[stage].Name)
+}
+
+func (g oldGroup) wasSlow() bool {
+	return slices.ContainsFunc(g.copies, func(c *oldCopy) bool { return c.wasSlow })
 }
 
 // keep adds the cases to the next baseline that all copies have answers for.

@@ -124,6 +124,9 @@ func recordGroups(ctx context.Context, r *send.Run, groups []oldGroup, rec *engi
 
 	for _, item := range Items() {
 		own := slices.DeleteFunc(slices.Clone(groups), func(g oldGroup) bool { return g.item != item })
+		if r.Oracle.Baseline == nil && slices.ContainsFunc(own, oldGroup.wasSlow) {
+			rec.Fact(judge.ComparedEvent(item.Check()), reports.BaselineComparison{NotKept: len(own[0].reads())})
+		}
 		if r.Oracle.Baseline == nil || len(own) == 0 {
 			continue
 		}
@@ -131,7 +134,9 @@ func recordGroups(ctx context.Context, r *send.Run, groups []oldGroup, rec *engi
 		var result reports.BaselineComparison
 		for _, g := range own {
 			for stage := range item.Stages {
-				g.stage(stage).Compare(r.Oracle.Baseline, &result)
+				aged := g.stage(stage)
+				aged.ShouldBeKept = r.Oracle.HasSameCases()
+				aged.Compare(r.Oracle.Baseline, &result)
 			}
 		}
 		rec.Fact(judge.ComparedEvent(item.Check()), result)

@@ -16,14 +16,16 @@ import (
 // Results has the attempts of a scenario that keeps whole answers, and what they prove.
 type Results struct {
 	oracle *Oracle
+	// answers is the next baseline.
+	answers *baseline.File
 	// Attempts lacks the attempts in which the server was too slow, unless they equal the baseline.
 	Attempts  map[*testcase.Case][]AttemptResult
 	Decisions map[*testcase.Case]Decision
 }
 
 // NewResults returns results without attempts.
-func NewResults(o *Oracle) *Results {
-	return &Results{oracle: o, Attempts: map[*testcase.Case][]AttemptResult{}, Decisions: map[*testcase.Case]Decision{}}
+func NewResults(o *Oracle, answers *baseline.File) *Results {
+	return &Results{oracle: o, answers: answers, Attempts: map[*testcase.Case][]AttemptResult{}, Decisions: map[*testcase.Case]Decision{}}
 }
 
 // Comparisons returns what the cases of each check answer differently than the baseline.
@@ -34,25 +36,41 @@ func (res *Results) Comparisons(cases []*testcase.Case) map[string]*reports.Base
 			continue
 		}
 		if byCheck[c.Check()] == nil {
-			byCheck[c.Check()] = &reports.BaselineComparison{}
+			byCheck[c.Check()] = &reports.BaselineComparison{Repeated: map[string]int{}}
 		}
-
-		result := byCheck[c.Check()]
-		switch {
-		case !res.oracle.IsCompared(c):
-			result.NotInBaseline++
-		case res.Decisions[c].Missing > 0:
-			result.Undecided++
-		default:
-			result.Compared++
-			result.Differences = append(result.Differences, res.differences(c, result.Differences)...)
-		}
+		res.compare(c, byCheck[c.Check()])
 	}
 
 	for _, result := range byCheck {
 		res.followRecordedCases(result.Differences)
 	}
 	return byCheck
+}
+
+// compare adds a case to the comparison of its check.
+func (res *Results) compare(c *testcase.Case, result *reports.BaselineComparison) {
+	isDecided := !res.Decisions[c].NeedsAttempt
+	if !res.oracle.IsCompared(c) {
+		result.NotInBaseline++
+		if res.oracle.Lacks(c) {
+			result.Lacking++
+		}
+		if !isDecided {
+			result.NotKept++
+		}
+		return
+	}
+	if !isDecided {
+		result.Undecided++
+		return
+	}
+
+	differences, usable := res.differences(c, result.Differences)
+	result.Compared++
+	result.Differences = append(result.Differences, differences...)
+	if res.oracle.IsSuspect(c) {
+		result.Repeated[c.ID()] = usable
+	}
 }
 
 // followRecordedCases finds the changes towards Nacos among the cases without a recording.
@@ -77,22 +95,23 @@ func (res *Results) followRecordedCases(differences []reports.Difference) {
 }
 
 // differences returns a difference for each cause of the changes of a case. Only the first case of a check with a cause has the requests
-// that create its data, because those are long.
-func (res *Results) differences(c *testcase.Case, earlier []reports.Difference) (all []reports.Difference) {
-	decided := res.Decisions[c]
-	for _, change := range decided.changes {
-		last := decided.proof[len(decided.proof)-1]
-		d := differenceOf(c, change)
-		d.Kind = res.kindOf(c, change, last)
-		hasCause := func(other reports.Difference) bool { return other.Cause == d.Cause && other.Kind == d.Kind }
-		if slices.ContainsFunc(all, hasCause) {
+// that create its data, because those are long. usable is the result of suspectsOf.
+func (res *Results) differences(c *testcase.Case, earlier []reports.Difference) (all []reports.Difference, usable int) {
+	suspects, usable := res.suspectsOf(c)
+	for _, s := range suspects {
+		if !res.oracle.IsSuspect(c) && !s.needsConfirmation(usable) {
 			continue
 		}
 
-		alike := slices.DeleteFunc(slices.Clone(decided.changes), func(other baseline.Change) bool {
-			return other.Cause != d.Cause || res.kindOf(c, other, last) != d.Kind
-		})
-		d.Value = res.oracle.Baseline.Value(alike, WholeAnswers(decided.proof))
+		change := s.changes[0]
+		last := s.proof[len(s.proof)-1]
+		d := differenceOf(c, change)
+		d.Kind = s.kind
+		d.Value = res.oracle.Baseline.Value(s.changes, WholeAnswers(s.proof))
+		d.Attempts = &reports.Attempts{
+			Frequency: reports.Frequency{Shown: len(s.proof), Of: usable + s.accidents},
+			IsRandom:  s.isRandom, MayVary: res.oracle.Baseline.MayVary(change, d.Answer.Route),
+		}
 
 		// The reads of the effect can have been sent several times. The last of them have given the answers.
 		reads := last.Commands[len(last.Commands)-len(last.Whole.Reads):]
@@ -105,13 +124,17 @@ func (res *Results) differences(c *testcase.Case, earlier []reports.Difference) 
 		case change.Answer > 0:
 			d.Requests = append(d.Requests, reads[change.Answer-1])
 		}
-		if !slices.ContainsFunc(earlier, func(other reports.Difference) bool { return hasCause(other) && haveSameErrors(d, other) }) {
+
+		isAlike := func(other reports.Difference) bool {
+			return other.Cause == d.Cause && other.Kind == d.Kind && haveSameErrors(d, other)
+		}
+		if !slices.ContainsFunc(earlier, isAlike) {
 			d.Setup = slices.Concat(c.SetupScript, last.Commands[:last.Request])
 			d.HasSetup = true
 		}
 		all = append(all, d)
 	}
-	return all
+	return all, usable
 }
 
 // differenceOf describes a change of the case, without its kind and its requests.
@@ -124,12 +147,18 @@ func differenceOf(c *testcase.Case, change baseline.Change) reports.Difference {
 	d.Answer.IsOrdinary = c.Name == testcase.Ordinary
 	d.Answer.IsOfCaller = c.Class == testcase.ByCaller
 	d.Answer.Inputs = slices.Sorted(maps.Keys(c.ForAllSteps.And(c.ForRequestAndReads).And(c.ForRequest)))
+	d.Answer.Route = routeOf(change.After)
+	return d
+}
+
+// routeOf returns the method and the path of an answer, or its payload type.
+func routeOf(a baseline.Answer) string {
 	for _, r := range description.Load().Routes {
-		if r.ID() == change.After.Route {
-			d.Answer.Route = r.String()
+		if r.ID() == a.Route {
+			return r.String()
 		}
 	}
-	return d
+	return ""
 }
 
 // haveSameErrors is false for differences with one cause that reports may list apart.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 )
 
 // attemptsOf returns an attempt for each letter: the answer of the baseline, a new value, another order, an error, a timeout, or
@@ -27,33 +28,39 @@ func attemptsOf(letters string) (all []AttemptResult) {
 	return all
 }
 
-func TestWhenADifferenceCounts(t *testing.T) {
-	old := baseline.Case{Attempts: WholeAnswers(attemptsOf("b"))}
-	for _, test := range []struct {
-		attempts                         string
-		differingCases, missing, changes int
-	}{
-		{"", 0, 1, 0},
-		{"b", 0, 0, 0},
-		{"eb", 0, 0, 0},
-		{"vv", 5, 1, 0},
-		{"vvv", 5, 0, 1},
-		{"eee", 5, 0, 1},
-		{"vov", 5, 0, 0},
-		{"vvv", 4, 5, 0},
-		{"vvvvvvvb", 4, 0, 0},
-		{"vvvvvvvv", 4, 0, 1},
-		{"ooo", 5, 5, 0},
-		{"oooooooo", 5, 0, 1},
-		{"vev", 5, 5, 0},
-		{"vevvvvve", 5, 0, 1},
-		{"vsv", 5, 5, 0},
-		{"vsvvvvtv", 5, 0, 1},
-		{"sss", 5, 0, 1},
+func TestWhichAttemptsMakeASuspect(t *testing.T) {
+	s := StandardFor(Subject{Release: "2.5.1"})
+	c := s.Ordinary[0]
+	oracle := &Oracle{Standard: s, Baseline: baseline.New(), Deployment: &testcase.Deployment{}}
+	oracle.Baseline.Add(c.ID(), baseline.Case{Steps: oracle.StepsOf(c), Attempts: WholeAnswers(attemptsOf("b"))})
+
+	for attempts, expected := range map[string]string{
+		"b": "[]", "eb": "[]", "tb": "[]", "vb": "[1/2]", "sb": "[1/2]", "vvv": "[3/3]", "eee": "[3/3]", "sss": "[3/3]",
+		"vov": "[2/3 1/3]", "vev": "[2/2]", "vsv": "[2/2 1/3]",
 	} {
-		d := DecideDifference(baseline.New(), old, attemptsOf(test.attempts), test.differingCases)
-		if d.Missing != test.missing || len(d.changes) != test.changes {
-			t.Errorf("expected %+v, found %d missing attempts and %d changes", test, d.Missing, len(d.changes))
+		res := NewResults(oracle, nil)
+		res.Attempts[c] = attemptsOf(attempts)
+
+		var found []string
+		suspects, usable := res.suspectsOf(c)
+		for _, s := range suspects {
+			if s.needsConfirmation(usable) {
+				found = append(found, fmt.Sprint(len(s.proof), "/", usable+s.accidents))
+			}
+		}
+		if fmt.Sprint(found) != expected {
+			t.Errorf("%s: expected %s, found %v", attempts, expected, found)
+		}
+	}
+}
+
+func TestTwoStatusesInTheBaselineHideNoOtherAnswer(t *testing.T) {
+	for _, stored := range []string{"be", "eb"} {
+		old := baseline.Case{Attempts: WholeAnswers(attemptsOf(stored))}
+		for attempt, expected := range map[string]int{"b": 0, "e": 0, "v": 1, "t": 1} {
+			if changes := baseline.New().Changes(old, WholeAnswers(attemptsOf(attempt))); len(changes) != expected {
+				t.Errorf("%s after %s: expected %d changes, found %v", attempt, stored, expected, changes)
+			}
 		}
 	}
 }
@@ -77,7 +84,7 @@ func TestOneStallDoesNotBecomeTheBaseline(t *testing.T) {
 	attempts := attemptsOf("TT")
 	attempts[1].WaitsLong = false // the first two attempts run side by side
 
-	if d := DecideAnswers(baseline.New(), attempts, false); d.Missing != 1 {
+	if d := DecideAnswers(baseline.New(), attempts, false); !d.NeedsAttempt {
 		t.Errorf("expected a further attempt, found %+v", d)
 	}
 }

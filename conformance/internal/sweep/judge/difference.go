@@ -39,6 +39,10 @@ const notShown = "does not show what was written"
 // Compare returns nil if the observation fits one of the recorded ones. A race has one for each order, and other cases can
 // have one for each database. The difference is from the first.
 func Compare(c *testcase.Case, found view.Observation, recorded []view.Observation) (d *Difference) {
+	if found.IsAsInOrder {
+		recorded = withUndisputedFacts(recorded, found)
+	}
+
 	for _, expected := range slices.Backward(recorded) {
 		d = differenceFrom(c, found, expected)
 		if d == nil {

@@ -16,7 +16,7 @@ type FailedRequest struct {
 	IsTimeout                   bool
 }
 
-// Errors returns the errors of all attempts. It leaves out the errors that are the usual answers of their cases.
+// Errors returns the errors and the wrong answers of all attempts. It leaves out the errors that are the usual answers of their cases.
 func (res *Results) Errors(cases []*testcase.Case, failed []FailedRequest) (all []baseline.Error) {
 	add := func(r FailedRequest, isIntermittent bool) {
 		c := r.Case
@@ -43,6 +43,7 @@ func (res *Results) Errors(cases []*testcase.Case, failed []FailedRequest) (all 
 	}
 
 	for _, c := range cases {
+		all = append(all, res.wrongAnswers(c)...)
 		if c.HasWholeAnswers() && c.Class != testcase.ByCaller && hasLostWrite(res.Attempts[c], res.oracle.IsCompared(c)) {
 			add(FailedRequest{Case: c, Place: c.ID(), Route: c.Route.String(), Kind: baseline.LostWrite}, true)
 		}

@@ -39,7 +39,7 @@ func TestAnErrorIsIntermittentOnlyIfAnotherAttemptHasWorked(t *testing.T) {
 			c := s.ByCheck["auth.sweep."+read][0]
 			failed := []FailedRequest{{Case: c, RouteID: test.route, Kind: "status 500"}}
 
-			res := NewResults(&Oracle{Standard: s})
+			res := NewResults(&Oracle{Standard: s}, baseline.New())
 			for _, whole := range test.attempts {
 				res.Attempts[c] = append(res.Attempts[c], AttemptResult{Whole: whole})
 			}

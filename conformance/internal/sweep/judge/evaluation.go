@@ -34,6 +34,8 @@ type evaluation struct {
 	planned, decided, differing, repeated int
 	// Each of these is the first case of its kind, or nil. known differs from Nacos, but only the baseline decides about it.
 	failed, known, warning *finding
+	// lacking is the first case that differs from Nacos, and for which the baseline lacks the answer.
+	lacking *finding
 	// symptoms has the cases that always fail, and lost counts the cases that have lost a write.
 	symptoms []reports.Symptom
 	lost     int
@@ -126,6 +128,9 @@ func (e *evaluation) add(c *testcase.Case, attempts []recordedAttempt, recorded 
 	e.differing++
 	isConfirmed := len(attempts) > Repetitions && !last.data.IsSlow
 	switch {
+	case last.data.IsLacking && c.Binding != testcase.NoDifferences:
+		e.decided++
+		e.lacking = firstOf(e.lacking, last.finding(c, d))
 	case last.data.HasBaseline: // the comparison with the baseline has repeated the case, and says whether it is decided
 		e.decided++
 		isAsInBaseline := last.data.IsCompared && !last.data.HasChanged && !last.data.IsSlow

@@ -33,6 +33,8 @@ type AttemptEvent struct {
 	HasBaseline bool `json:"baseline,omitempty"`
 	IsCompared  bool `json:"compared,omitempty"`
 	HasChanged  bool `json:"changed,omitempty"`
+	// IsLacking is the result of Oracle.Lacks.
+	IsLacking bool `json:"lacking,omitempty"`
 }
 
 // ExchangesEvent returns the name of the events with the requests of a case.

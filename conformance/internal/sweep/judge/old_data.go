@@ -21,6 +21,8 @@ type AgedStage struct {
 	Lasts, MustReach time.Duration
 	Cases            []AgedCase
 	Copies           []StageResult
+	// ShouldBeKept is true if the run of the baseline has known these cases.
+	ShouldBeKept bool
 }
 
 // AgedCase is one read in one stage.
@@ -45,6 +47,9 @@ func (s AgedStage) Compare(file *baseline.File, result *reports.BaselineComparis
 		old := file.Cases[read.ID]
 		if old.Steps != s.Steps {
 			result.NotInBaseline++
+			if s.ShouldBeKept && read.IsWatched && !hasDoubt && len(s.Copies[0].Timelines[i].Spans) > 0 {
+				result.Lacking++
+			}
 			continue
 		}
 

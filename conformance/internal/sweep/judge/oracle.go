@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // Oracle has the answers that a run expects: the answers of its baseline, or else the recorded answers.
@@ -14,11 +15,50 @@ type Oracle struct {
 	Standard *Standard
 	// Baseline has the answers of an earlier run, or is nil.
 	Baseline *baseline.File
+	// ToolVersion is the release of this program.
+	ToolVersion string
+	// Round has the suspects that the run repeats. It is empty in a main run.
+	Round Round
 	// Deployment decides in which form a case is sent.
 	Deployment *testcase.Deployment
 
 	// checksums has the results of StepsOf.
 	checksums sync.Map
+}
+
+// Round has the ids of some cases by their check, and the number of attempts at each.
+type Round struct {
+	Cases map[string][]string
+	Times int
+}
+
+// IsSuspect reports whether the run repeats the case as a suspect.
+func (o *Oracle) IsSuspect(c *testcase.Case) bool {
+	return slices.Contains(o.Round.Cases[c.Check()], c.ID())
+}
+
+// IsLeftOut reports whether the run repeats only other cases of the same check.
+func (o *Oracle) IsLeftOut(c *testcase.Case) bool {
+	return len(o.Round.Cases[c.Check()]) > 0 && !o.IsSuspect(c)
+}
+
+// sameRecordings is the earlier release of nacos-tck that has sent all cases with a recording.
+const sameRecordings = "0.7.0"
+
+// Lacks reports whether the run of the baseline should have kept a case, and has not. It is false for a case that is newer than that run.
+func (o *Oracle) Lacks(c *testcase.Case) bool {
+	if o.Baseline == nil || !c.HasWholeAnswers() || o.Baseline.Line != o.Standard.Line.Line {
+		return false
+	}
+
+	hasRun := slices.Contains([]reports.Verdict{reports.Pass, reports.Fail, reports.Inconclusive, reports.Inapplicable}, o.Baseline.Verdicts[c.Check()])
+	wasKnown := o.HasSameCases() || (o.Baseline.Tool.Version == sameRecordings && o.HasRecording(c))
+	return hasRun && wasKnown && o.Baseline.Lacks(c.Check(), c.ID())
+}
+
+// HasSameCases reports whether this release of nacos-tck has made the baseline, for the same release line.
+func (o *Oracle) HasSameCases() bool {
+	return o.Baseline.Tool.Version == o.ToolVersion && o.Baseline.Line == o.Standard.Line.Line
 }
 
 // Differs reports whether an attempt differs from the baseline, or else from the recording.

@@ -28,8 +28,8 @@ func Verdict(h engine.History, s *Standard, example *testcase.Case) {
 	// A difference counts only if it has outlasted the repetitions, because a first attempt may have read too early.
 	e := evaluate(found)
 
-	// The comparison with a baseline needs whole answers, which the log lacks. So the run has made it, with DecideDifference and
-	// Results.Comparisons. Its changes do not decide the verdict: package reports fails the run unless the user has accepted them.
+	// The comparison with a baseline needs whole answers, which the log lacks. So the run has made it, with Results.Comparisons.
+	// Its changes do not decide the verdict. They are suspects, which the function confirm of package conformance repeats on both builds.
 	var compared reports.BaselineComparison
 	if found.comparison != nil {
 		compared = *found.comparison
@@ -40,6 +40,14 @@ func Verdict(h engine.History, s *Standard, example *testcase.Case) {
 	undecided := max(e.planned-e.decided, compared.Undecided)
 
 	switch {
+	// Without the answer of the old build, a difference from Nacos may be a change. A known failure of another case must not hide that.
+	case e.lacking != nil:
+		h.Decide(reports.Inconclusive, reports.LacksBaseline, fmt.Sprintf(lacksBaseline, e.lacking.headline(), e.lacking.difference.Proof))
+
+	// A baseline without any answer of a route would let every change of that route pass.
+	case compared.NotKept > 0 && compared.NotKept == compared.NotInBaseline && compared.Compared+compared.Undecided == 0:
+		h.Decide(reports.Inconclusive, reports.NoUsableCase, fmt.Sprintf(noUsableCase, compared.NotKept))
+
 	// One confirmed failure is enough, whatever has become of the other cases.
 	case e.failed != nil:
 		h.ReportSymptoms(e.symptoms)
@@ -71,7 +79,11 @@ func Verdict(h engine.History, s *Standard, example *testcase.Case) {
 	}
 }
 
-const keptForBaseline = "neither a recording nor a baseline has answers for them; the answers of this run can be a baseline"
+const (
+	keptForBaseline = "neither a recording nor a baseline has answers for them; the answers of this run can be a baseline"
+	lacksBaseline   = "%s: %s; the baseline lacks this case, so name the old build with --base, or make a new baseline"
+	noUsableCase    = "the server was too slow for all %d cases, so a baseline of this run has no answer of the route"
+)
 
 // Diagnose returns the cause of the first case that has failed a check. Its arguments are as for Verdict.
 func Diagnose(h engine.History, s *Standard, example *testcase.Case) (_ engine.Diagnosis, found bool) {

@@ -64,9 +64,3 @@ func IsClosed(conn *session.Conn) bool {
 		return false
 	}
 }
-
-// provesLoss reports whether this attempt alone shows a lost write. In a run with a baseline, a write that has ended with its connection
-// only counts among the errors, because one dropped connection is no change.
-func (a *Attempt) provesLoss() bool {
-	return a.effect == lost && (a.run.Oracle.Baseline == nil || !a.hasLostConnection())
-}

@@ -58,11 +58,14 @@ type Collector struct {
 
 // NewCollector returns a collector that passes each attempt to record or to count.
 func (r *Run) NewCollector(record, count func(*testcase.Case, *Attempt)) *Collector {
-	return &Collector{run: r, record: record, count: count, results: judge.NewResults(r.Oracle)}
+	return &Collector{run: r, record: record, count: count, results: judge.NewResults(r.Oracle, r.Answers)}
 }
 
 // SendAll sends the cases. Afterwards the answers are in Run.Answers.
 func (col *Collector) SendAll(ctx context.Context, cases []*testcase.Case) {
+	col.sendSuspects(ctx, cases)
+	cases = slices.DeleteFunc(slices.Clone(cases), col.run.Oracle.IsSuspect)
+
 	var differing []*testcase.Case
 	var rounds sync.WaitGroup
 	rounds.Go(func() { differing = col.run.Round(ctx, cases, BriefWaits, col.keepAnd(col.record)) })
@@ -87,30 +90,33 @@ func (col *Collector) SendAll(ctx context.Context, cases []*testcase.Case) {
 	col.run.Round(ctx, col.besideErrors(cases), BriefWaits, col.keepAnd(col.count))
 
 	for _, c := range cases {
-		if d := col.results.Decisions[c]; d.Missing == 0 {
+		if d := col.results.Decisions[c]; !d.NeedsAttempt {
 			col.run.Answers.Add(c.ID(), baseline.Case{Steps: col.run.Oracle.StepsOf(c), Attempts: d.Answers})
 		}
 	}
 }
 
+// sendSuspects makes the same number of attempts at each suspect among the cases, whatever the answers are.
+func (col *Collector) sendSuspects(ctx context.Context, cases []*testcase.Case) {
+	suspects := slices.DeleteFunc(slices.Clone(cases), func(c *testcase.Case) bool { return !col.run.Oracle.IsSuspect(c) })
+
+	var rounds sync.WaitGroup
+	for range col.run.Oracle.Round.Times {
+		rounds.Go(func() { col.run.Round(ctx, suspects, LongWaits, col.keepAnd(col.count)) })
+	}
+	rounds.Wait()
+}
+
 // decide renews the decisions, and returns the cases that need further attempts.
 func (col *Collector) decide(cases []*testcase.Case) (pending []*testcase.Case) {
-	differing := map[string]int{} // by check
-	for _, c := range cases {
-		attempts := col.results.Attempts[c]
-		if col.run.Oracle.IsCompared(c) && len(attempts) > judge.Repetitions && !slices.ContainsFunc(attempts, judge.AttemptResult.IsAsExpected) {
-			differing[c.Check()]++
-		}
-	}
-
 	for _, c := range cases {
 		if old, isCompared := col.run.Oracle.InBaseline(c); isCompared {
-			col.results.Decisions[c] = judge.DecideDifference(col.run.Oracle.Baseline, old, col.results.Attempts[c], differing[c.Check()])
+			col.results.Decisions[c] = judge.DecideCompared(col.run.Oracle.Baseline, old, col.results.Attempts[c])
 		} else {
 			col.results.Decisions[c] = judge.DecideAnswers(col.run.Answers, col.results.Attempts[c], col.isCostly(c))
 		}
 
-		if col.results.Decisions[c].Missing > 0 {
+		if col.results.Decisions[c].NeedsAttempt {
 			pending = append(pending, c)
 		}
 	}
@@ -149,9 +155,10 @@ func (col *Collector) keepAnd(next func(*testcase.Case, *Attempt)) func(*testcas
 	return func(c *testcase.Case, a *Attempt) {
 		r := judge.AttemptResult{
 			Whole: a.Whole, Differs: a.Differs(c), DiffersFromNacos: a.run.Oracle.DiffersFromNacos(c, a.Observed),
-			WaitsLong: a.pace == LongWaits, Before: a.Observed.Before,
+			WaitsLong: a.pace == LongWaits, Before: a.Observed.Before, After: a.Observed.Reads,
 			ShowsNoEffect: a.visibility != atOnce && a.Observed.Answer.Outcome == compare.Accepted && a.Observed.IsUnchanged(),
 			MayBeLate:     a.effect != lost && a.pace != LongWaits,
+			HasFreshData:  a.pace != LongWaits && (c.Route.IsWrite() || c.State != twinsState) && len(c.Given) > 0,
 			MissesRole:    missingRole.Match(a.Whole.Answer.Body),
 		}
 		if r.Differs && col.run.Oracle.IsCompared(c) {
@@ -174,18 +181,8 @@ func (col *Collector) noteOrders(cases []*testcase.Case) {
 	}
 }
 
-// repeat makes the missing attempts at each case. Each round has new names.
+// repeat makes one more attempt at each case, with new names.
 func (col *Collector) repeat(ctx context.Context, cases []*testcase.Case) {
-	var lists [][]*testcase.Case
-	for _, c := range cases {
-		for i := range col.results.Decisions[c].Missing {
-			if i == len(lists) {
-				lists = append(lists, nil)
-			}
-			lists[i] = append(lists[i], c)
-		}
-	}
-
 	// A check that has a recording counts the repetitions of its cases, so it does not get these.
 	note := col.keepAnd(func(c *testcase.Case, a *Attempt) {
 		if col.run.Oracle.IsCompared(c) {
@@ -195,11 +192,7 @@ func (col *Collector) repeat(ctx context.Context, cases []*testcase.Case) {
 		}
 	})
 
-	var rounds sync.WaitGroup
-	for _, list := range lists {
-		rounds.Go(func() { col.run.Round(ctx, list, LongWaits, note) })
-	}
-	rounds.Wait()
+	col.run.Round(ctx, cases, LongWaits, note)
 }
 
 // besideErrors returns the cases with one attempt whose check has met an intermittent error. The baseline has had two attempts at each,

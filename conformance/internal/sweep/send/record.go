@@ -61,16 +61,18 @@ func (r *Run) Record(ctx context.Context, cases []*testcase.Case, subject judge.
 	return nil
 }
 
-// writeComparisons records the comparison of each check, if the run has a baseline.
+// writeComparisons records the comparison of each check. Without a baseline, it records only the checks whose answers were not all kept.
 func (col *Collector) writeComparisons(cases []*testcase.Case, rec *engine.Recorder) {
-	if col.run.Oracle.Baseline == nil {
-		return
+	old := col.run.Oracle.Baseline
+	if old != nil {
+		col.run.Answers.InheritOrders(old)
 	}
 
-	col.run.Answers.InheritOrders(col.run.Oracle.Baseline)
 	comparisons := col.results.Comparisons(cases)
 	for _, check := range slices.Sorted(maps.Keys(comparisons)) {
-		rec.Fact(judge.ComparedEvent(check), comparisons[check])
+		if old != nil || comparisons[check].NotKept > 0 {
+			rec.Fact(judge.ComparedEvent(check), comparisons[check])
+		}
 	}
 }
 
@@ -110,8 +112,9 @@ func (a *Attempt) writeEvents(c *testcase.Case, rec *engine.Recorder) {
 	}
 	rec.CountCase()
 	rec.Fact(c.Check(), judge.AttemptEvent{
-		Case: c.Name, Observed: observed, IsSlow: a.Discarded != Usable, IsLost: a.provesLoss(), Requests: len(a.exchanges),
+		Case: c.Name, Observed: observed, IsSlow: a.Discarded != Usable, IsLost: a.effect == lost, Requests: len(a.exchanges),
 		HasBaseline: a.run.Oracle.Baseline != nil && c.HasWholeAnswers(), IsCompared: isCompared, HasChanged: isCompared && a.Differs(c),
+		IsLacking: a.run.Oracle.Lacks(c),
 	})
 }
 

@@ -18,6 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -285,19 +286,37 @@ func (a *Attempt) attemptAll(ctx context.Context, cases []*testcase.Case, record
 // attemptUntilDifferent is attemptOnce, but gives the repetition of a race several chances to differ again. It records the last attempt.
 func (a *Attempt) attemptUntilDifferent(ctx context.Context, c *testcase.Case, record func(*testcase.Case, *Attempt)) {
 	chances := 1
-	if c.Class == testcase.Racing && a.pace == LongWaits {
+	var inOrder [][]view.Answer
+	if c.Class == testcase.Racing && a.pace == LongWaits && c.InOrder == nil {
 		chances = raceChances
+		inOrder = a.effectsInOrder(ctx, c)
 	}
 
 	for chances > 0 {
 		chances--
 		a.attemptOnce(ctx, c, func(c *testcase.Case, own *Attempt) {
+			isSame := func(reads []view.Answer) bool {
+				return slices.EqualFunc(reads, own.Observed.Reads, view.Answer.ShowsSameData)
+			}
+			own.Observed.IsAsInOrder = slices.ContainsFunc(inOrder, isSame)
+
 			if chances == 0 || own.Differs(c) {
 				chances = 0
 				record(c, own)
 			}
 		})
 	}
+}
+
+// effectsInOrder sends the requests of a race one after the other, in both orders, and returns the reads after each order.
+func (a *Attempt) effectsInOrder(ctx context.Context, c *testcase.Case) (all [][]view.Answer) {
+	request := testcase.Step{Route: c.Route, With: c.ForRequestAndReads}
+	for _, steps := range [][]testcase.Step{{request, c.Rival}, {c.Rival, request}} {
+		ordered := *c
+		ordered.InOrder = steps
+		a.attemptOnce(ctx, &ordered, func(_ *testcase.Case, own *Attempt) { all = append(all, own.Observed.Reads) })
+	}
+	return all
 }
 
 // attemptOnce makes an attempt at a case, beside the shared state that the receiver has created.

@@ -11,6 +11,8 @@ type Observation struct {
 	Reads   []Answer `json:"reads,omitempty"`
 	// Before has what the reads show without the write. Recordings lack it.
 	Before []Answer `json:"before,omitempty"`
+	// IsAsInOrder is true if a race has the effect that its two requests have on the same server when one follows the other.
+	IsAsInOrder bool `json:"asInOrder,omitempty"`
 }
 
 // IsUnchanged reports whether the reads show the same as without the write.

@@ -1,0 +1,200 @@
+package conformance
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+
+	"github.com/spf13/cobra"
+
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// baseDir is the directory below --out with the run of the old build.
+const baseDir = "base"
+
+// completeTargets checks the tested server and the old build. Each gets the flags that its kind can have.
+func (f *conformanceFlags) completeTargets(c *cobra.Command) error {
+	f.tested = f.target
+	if !c.Flags().Changed("base") {
+		return f.tested.Complete()
+	}
+
+	f.old = &cli.TargetFlags{}
+	f.tested.Spec, f.old.Spec = f.target.Against(f.base)
+	_, unknownLine := release.Select(f.base)
+	_, missing := os.Stat(f.old.Dist)
+
+	// With a stored baseline, the old build starts late or never. So its mistakes must show now.
+	switch {
+	case f.base == "": // such as a variable of CI that is not set
+		return exit.Usage("--base: expected the old build, found an empty name")
+	case f.old.IsReference() && unknownLine != nil:
+		return exit.Usage("--base: %w", unknownLine)
+	case f.old.Dist != "" && missing != nil:
+		return exit.Usage("--base: expected a distribution, or a command with {port}, found no file %s", f.target.Hide(f.base))
+	case f.old.Dist != "" && cli.IsOfEarlierRun(f.base):
+		return exit.Usage("--base: expected the old build, found the results of a run in %s: name those with --baseline", f.base)
+	case !f.old.IsOwned() && f.old.Server() == f.tested.Server():
+		return exit.Usage("--base: expected another server than the tested server, found %s for both", f.target.Hide(f.base))
+	case f.target.InCluster && f.old.Kind() != target.Running:
+		return exit.Usage("--base: with --in-cluster, expected the URL of a server that the pod can reach, found %s", f.old.Noun())
+	}
+
+	if !f.old.IsReference() {
+		f.old.Line = f.tested.Line
+	}
+	return cmp.Or(f.tested.Complete(), f.old.Complete())
+}
+
+// testBase tests the old build, and returns its answers. With --out, its results stay in baseDir.
+func (f *conformanceFlags) testBase(c *cobra.Command, o conformance.Options, needs target.Options) (*conformance.Baseline, error) {
+	if f.Out != "" {
+		needs.LogDir = filepath.Join(f.Out, baseDir)
+		if err := os.MkdirAll(needs.LogDir, 0o755); err != nil {
+			return nil, exit.Usage("--out: %w", err)
+		}
+	}
+	cli.Notifier(c)("testing the old build, to make the baseline")
+
+	var run *reports.Run
+	o.Keep = conformance.NewBaseline()
+	err := f.old.Use(c, needs, func(servers *target.Servers) error {
+		o.Source = f.limited(servers.Source, needs)
+		if f.old.IsOwned() {
+			o.Fresh = f.starter(f.old.Spec, needs, "again", sync.OnceValue(servers.Close))
+		}
+
+		log, err := record(c, o, f.command(c))
+		if err == nil {
+			run = reports.Assemble(log)
+			err = errorOfBase(run)
+		}
+		return err
+	})
+	if err != nil {
+		return nil, exit.With(exit.Code(err), fmt.Errorf("--base: %w", err))
+	}
+
+	for _, note := range run.Cleanup.Notes() {
+		cli.Notifier(c)("the old build: " + note)
+	}
+	return o.Keep, f.saveBase(run, o.Keep, needs.LogDir)
+}
+
+// errorOfBase returns nil if the run can be a baseline. The failures of the old build are no reason against that.
+func errorOfBase(run *reports.Run) error {
+	switch {
+	case run.Cleanup.Failed():
+		return exit.With(reports.ExitFailed, fmt.Errorf("the clean-up has failed: %s", run.Cleanup.Failures()))
+	case run.Stop != nil:
+		return exit.With(run.Exit, errors.New(run.Stop.Reason))
+	case run.Target.Doubt != "":
+		return exit.With(reports.ExitInconclusive, fmt.Errorf("its answers prove nothing, because %s", run.Target.Doubt))
+	case run.Exit == reports.ExitUsage || run.Exit == reports.ExitDefect:
+		return exit.With(run.Exit, fmt.Errorf("%s: test the old build alone to see why", run.Conclusion()))
+	}
+	return nil
+}
+
+// saveBase writes no baseline that lacks a whole route, so that CI does not cache it.
+func (f *conformanceFlags) saveBase(run *reports.Run, kept *conformance.Baseline, dir string) error {
+	if dir == "" {
+		return nil
+	}
+	if slices.ContainsFunc(run.Checks, func(c reports.CheckResult) bool { return c.Code == reports.NoUsableCase }) {
+		return reports.Save(dir, run)
+	}
+
+	f.madeBaseline = dir
+	return errors.Join(reports.Save(dir, run), kept.Write(dir))
+}
+
+// addBuilds lets a run start both builds for its repetitions. The server of the main run ends before the first of those starts.
+func (f *conformanceFlags) addBuilds(o *conformance.Options, main *target.Servers, needs target.Options) {
+	endMain := func() error { return nil }
+	if f.tested.IsOwned() {
+		endMain = sync.OnceValue(main.Close)
+		o.Fresh = f.starter(f.tested.Spec, needs, "again", endMain)
+	}
+
+	if f.old != nil {
+		o.Base = f.starter(f.old.Spec, needs, baseDir, endMain)
+		o.OneBuildAtATime = f.mayShareResources(main.Source)
+	}
+}
+
+// mayShareResources reports whether servers of the two builds could disturb each other. A start command can hide a port or a database.
+func (f *conformanceFlags) mayShareResources(tested fixtures.Source) bool {
+	further, canStart := tested.(fixtures.FurtherSource)
+	if canStart && f.tested.Kind() == target.Command && f.old.Kind() == target.Command {
+		return further.CheckFurther(fixtures.ServerSettings{}) != nil
+	}
+	return f.tested.NamesSharedResource() && f.old.NamesSharedResource()
+}
+
+// starter returns a function that opens a target. The name is for the output of its servers.
+func (f *conformanceFlags) starter(spec target.Spec, needs target.Options, name string, endMain func() error) conformance.Build {
+	starts := 0
+	return func(ctx context.Context) (fixtures.Source, error) {
+		if err := endMain(); err != nil {
+			return nil, err
+		}
+
+		starts++
+		o := needs
+		o.OrdinaryStart = true         // the fast start hides some faults
+		o.Program, _ = os.Executable() // or else the program on the PATH
+		if o.LogDir != "" {
+			o.LogDir = filepath.Join(o.LogDir, "servers", fmt.Sprint(name, "-", starts))
+		}
+
+		servers, err := target.Open(ctx, spec, o)
+		switch {
+		case err != nil:
+			return nil, err
+		case !spec.IsOwned():
+			return closing{servers.Source, servers.Close}, nil
+		}
+
+		// A fixed address can belong to only one of the two builds.
+		if name != baseDir {
+			servers.Source.Target().Console = cmp.Or(f.console, servers.Source.Target().Console)
+		}
+		return f.limited(servers.Source, needs), nil
+	}
+}
+
+// limited returns a started server as if it were a running server, if the other build is one. Both builds then get the same requests.
+func (f *conformanceFlags) limited(source fixtures.Source, needs target.Options) fixtures.Source {
+	if !f.testsBothAsRunning || !source.IsDisposable() {
+		return source
+	}
+
+	t := *source.Target()
+	t.Restart = nil
+	t.KillAndStart = nil
+	t.SQLErrors = nil
+	t.StoresData = false
+	t.Console = ""
+	return closing{fixtures.NewRemote(&t, needs.Unsupported...), source.Close}
+}
+
+// closing is a source that ends more than its own connections.
+type closing struct {
+	fixtures.Source
+	end func() error
+}
+
+func (c closing) Close() error { return c.end() }

@@ -1,0 +1,159 @@
+package conformance
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/suspect"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Build starts a new server of one build, or connects to the running server that has this build. Run closes the source.
+type Build func(ctx context.Context) (fixtures.Source, error)
+
+// side repeats checks on the old build or on the new build. It keeps its server until a scenario has changed the whole server.
+type side struct {
+	name string
+	// options are the options of the main run. Its source is used again if start is nil.
+	options Options
+	start   Build
+	// testedAs has the release that all servers of the side are tested as.
+	testedAs fixtures.Target
+
+	source fixtures.Source
+	// err ends all further repetitions.
+	err error
+	// cleanup has all that the runs so far have left on a server that outlasts them.
+	cleanup *reports.Cleanup
+}
+
+// repetition is a complete run of some checks. The zero value stands for a run that could not be made.
+type repetition struct {
+	log *reports.Log
+	// results has the results of each recording.
+	results [][]reports.Result
+}
+
+// wholeChecks returns a round that runs some checks as the main run does.
+func wholeChecks(ids []string) suspect.Round {
+	round := suspect.Round{Cases: map[string][]string{}}
+	for _, id := range ids {
+		round.Cases[id] = nil
+	}
+	return round
+}
+
+func (s *side) open(ctx context.Context) {
+	if s.source != nil || s.err != nil {
+		return
+	}
+	if s.start == nil {
+		s.source = s.options.Source
+		return
+	}
+
+	source, err := s.start(ctx)
+	if err != nil {
+		s.fail(err)
+		return
+	}
+
+	s.source = source
+	for _, node := range append([]*fixtures.Target{source.Target()}, source.Target().Nodes...) {
+		node.Line = s.testedAs.Line
+		node.Release = s.testedAs.Release
+	}
+}
+
+func (s *side) close() {
+	if s.source != nil && s.start != nil {
+		s.fail(s.source.Close())
+	}
+	s.source = nil
+}
+
+// fail keeps the first error.
+func (s *side) fail(err error) {
+	if err != nil && s.err == nil {
+		s.err = fmt.Errorf("%s: %w", s.name, err)
+	}
+}
+
+// run records a round. keep gets the answers, and may be nil.
+func (s *side) run(ctx context.Context, round suspect.Round, keep *Baseline) repetition {
+	s.open(ctx)
+	if s.err != nil {
+		return repetition{}
+	}
+
+	o := s.options
+	o.Source = s.source
+	o.Keep = keep
+	o.Sink = nil
+	o.Observer = nil
+	o.Budget = 0
+	o.Header.Target.Doubt = s.source.Target().Doubt()
+
+	o.round = &round
+	o.Select = slices.Sorted(maps.Keys(round.Cases))
+	o.Copies = engine.Copies{Parallel: round.Times, Sequential: round.SequentialTimes}
+
+	log, plan, err := runPlan(ctx, o)
+	if err != nil {
+		s.fail(err)
+		return repetition{}
+	}
+
+	s.noteCleanup(log.End.Cleanup)
+	if log.Stop != nil {
+		s.fail(errors.New(log.Stop.Reason))
+		return repetition{}
+	}
+
+	changesServer := func(t reports.PlannedTimeline) bool { return engine.Class(t.Class).ChangesWholeTarget() }
+	if s.source.IsDisposable() && (o.OneBuildAtATime || slices.ContainsFunc(log.Plan.Timelines, changesServer)) {
+		s.close()
+	}
+	return repetition{log: log, results: plan.ResultsOfCopies(log)}
+}
+
+// noteCleanup keeps the report of the last run, because the journal of a server adds up what its runs have left.
+func (s *side) noteCleanup(last *reports.Cleanup) {
+	if last != nil && s.cleanup != nil {
+		last.Damage = slices.Concat(s.cleanup.Damage, last.Damage)
+	}
+	if last != nil {
+		s.cleanup = last
+	}
+}
+
+// runOnBoth records a round on both builds, side by side if they allow that. The old side may be nil.
+func runOnBoth(ctx context.Context, round suspect.Round, newSide, oldSide *side) (onNew, onOld repetition) {
+	runNew := func() { onNew = newSide.run(ctx, round, nil) }
+	runOld := func() { onOld = oldSide.run(ctx, round, nil) }
+
+	switch {
+	case oldSide == nil:
+		runNew()
+	case newSide.options.OneBuildAtATime:
+		runNew()
+		runOld()
+	default:
+		together(func() { newSide.open(ctx) }, func() { oldSide.open(ctx) }) // no scenario begins during a start
+		together(runNew, runOld)
+	}
+	return onNew, onOld
+}
+
+func together(first, second func()) {
+	var running sync.WaitGroup
+	running.Go(first)
+	second()
+	running.Wait()
+}

@@ -1,0 +1,212 @@
+package conformance
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/suspect"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// confirmation repeats parts of a run that writes or compares a baseline, after all its scenarios have ended.
+type confirmation struct {
+	options Options
+	// log has the results of the main run. Its end has the outcome.
+	log     *reports.Log
+	outcome *reports.Confirmation
+	// oldSide is nil if the old build cannot be run.
+	newSide, oldSide *side
+	// newErrors and oldErrors are the errors and wrong answers in the repetitions.
+	newErrors, oldErrors []baseline.Error
+}
+
+// confirm leads from the results of the main run to its verdict. It starts and sends nothing if the run has found nothing.
+func confirm(ctx context.Context, o Options, log *reports.Log) {
+	if log.Header.Target.Doubt != "" || log.End.Doubt != "" { // a repetition would prove nothing either
+		return
+	}
+
+	c := newConfirmation(o, log)
+	defer c.finish(time.Now())
+
+	// Missing evidence comes first, because it can show further suspects.
+	completed := c.completeBaseline(ctx)
+	c.repeatUndecided(ctx, completed)
+	if o.Baseline == nil {
+		return
+	}
+
+	// A changed answer or a new failure counts only if the new build shows it again, and the old build does not.
+	c.repeatSuspects(ctx)
+
+	// Errors and wrong data can depend on load, so they count even if their suspects were cleared.
+	log.End.Errors = c.compareErrors(ctx)
+}
+
+func newConfirmation(o Options, log *reports.Log) *confirmation {
+	if o.Baseline != nil {
+		o.Baseline = new(*o.Baseline) // completeBaseline must not change the baseline of the caller
+	}
+
+	c := &confirmation{options: o, log: log, outcome: &reports.Confirmation{HasBase: o.Base != nil}}
+	log.End.Confirmation = c.outcome
+
+	c.newSide = &side{name: "the tested build", options: o, start: o.Fresh, testedAs: *o.Source.Target(), cleanup: log.End.Cleanup}
+	if o.Base != nil && o.Baseline != nil {
+		testedAs := fixtures.Target{Line: o.Baseline.file.Line, Release: o.Baseline.file.Target.Release}
+		c.oldSide = &side{name: "the old build", options: o, start: o.Base, testedAs: testedAs}
+	}
+	return c
+}
+
+// finish stops the servers, and adds their problems and their remaining data to the log.
+func (c *confirmation) finish(began time.Time) {
+	var err error
+	var cleanup *reports.Cleanup
+	for _, s := range []*side{c.newSide, c.oldSide} {
+		if s != nil {
+			s.close()
+			err = errors.Join(err, s.err)
+			cleanup = cleanup.Join(s.cleanup)
+		}
+	}
+
+	c.log.End.Cleanup = cleanup
+	c.outcome.Lasted = time.Since(began)
+	if err != nil {
+		c.outcome.Problem = err.Error()
+	}
+}
+
+// announce calls the method Repeating of an observer that has one.
+func (c *confirmation) announce(round suspect.Round, purpose string) {
+	if o, ok := c.options.Observer.(interface{ Repeating(int, string) }); ok {
+		o.Repeating(len(round.Cases), purpose)
+	}
+}
+
+// completeBaseline gets the answers that the baseline lacks from the old build. It returns the checks of those cases.
+func (c *confirmation) completeBaseline(ctx context.Context) (checks []string) {
+	for _, r := range c.log.Results {
+		if r.Baseline != nil && r.Baseline.Lacking > 0 {
+			checks = append(checks, r.Check)
+		}
+	}
+	if len(checks) == 0 || c.oldSide == nil {
+		return nil
+	}
+
+	round := wholeChecks(checks)
+	c.announce(round, "on the old build, because the baseline lacks answers")
+
+	kept := NewBaseline()
+	onOld := c.oldSide.run(ctx, round, kept)
+	if onOld.log == nil {
+		return nil
+	}
+
+	// The old build cannot get the cases that are still missing, unless it was too slow again.
+	whole := slices.DeleteFunc(slices.Clone(checks), func(id string) bool {
+		return slices.ContainsFunc(onOld.log.Results, func(r reports.Result) bool { return r.Check == id && needsRepetition(r) })
+	})
+	c.options.Baseline.file = c.options.Baseline.file.Completed(kept.file, whole)
+	return checks
+}
+
+// needsRepetition reports whether a check may get a verdict, or more answers for a baseline, on a server with less load.
+func needsRepetition(r reports.Result) bool {
+	switch {
+	case r.Baseline != nil && r.Baseline.Undecided+r.Baseline.NotKept > 0:
+		return true
+	case r.Code == reports.CodeUnreachable || r.Code == reports.LacksBaseline:
+		return false
+	}
+	return r.Verdict == reports.Inconclusive
+}
+
+// repeatUndecided replaces the results of some checks, and of all checks for which the server or the machine was too slow.
+func (c *confirmation) repeatUndecided(ctx context.Context, checks []string) {
+	const mostRuns = 2
+	for range mostRuns {
+		checks = append(checks, c.undecidedChecks()...)
+		if len(checks) == 0 {
+			return
+		}
+
+		round := wholeChecks(checks)
+		c.announce(round, "to get missing results")
+
+		repeated := c.newSide.run(ctx, round, c.options.Keep)
+		if repeated.log == nil {
+			return
+		}
+
+		c.newErrors = append(c.newErrors, errorsOf(repeated.log)...)
+		for _, r := range repeated.log.Results {
+			if slices.Contains(checks, r.Check) && r.Verdict != reports.NotRun {
+				r.Evidence = nil // the log lacks the events of repetitions
+				r.Allowed = nil
+				c.outcome.Results = append(c.outcome.Results, r)
+			}
+		}
+		checks = nil
+	}
+}
+
+// undecidedChecks leaves out the checks that have the same symptoms as their failure in the baseline.
+func (c *confirmation) undecidedChecks() (ids []string) {
+	for _, check := range reports.Assemble(c.log).Checks {
+		isKnown := check.Verdict == reports.Inconclusive && check.Expectation.Excuse == reports.ExcuseFailedInBaseline
+		if !isKnown && needsRepetition(reports.Result{Verdict: check.Verdict, Code: check.Code, Baseline: check.Baseline}) {
+			ids = append(ids, check.ID)
+		}
+	}
+	return ids
+}
+
+// repeatSuspects runs rounds until each entry that would fail the run is confirmed, or has no suspects left.
+func (c *confirmation) repeatSuspects(ctx context.Context) {
+	suspects := suspect.NewList(c.log.Header.Baseline, c.oldSide != nil)
+	for {
+		round := suspects.Next(reports.Assemble(c.log))
+		if len(round.Cases) == 0 {
+			return
+		}
+
+		if c.newSide.err == nil {
+			c.announce(round, "to confirm suspected changes")
+		}
+		onNew, onOld := runOnBoth(ctx, round, c.newSide, c.oldSide)
+
+		suspects.Count(c.judge(round, onNew), c.judge(round, onOld))
+		c.outcome.Suspects = suspects.Decided()
+
+		c.newErrors = append(c.newErrors, errorsOf(onNew.log)...)
+		c.oldErrors = append(c.oldErrors, errorsOf(onOld.log)...)
+	}
+}
+
+// judge applies the baseline and the expectations of the main run to each recording of a round.
+func (c *confirmation) judge(round suspect.Round, r repetition) (all []reports.CheckResult) {
+	log := reports.Log{Header: c.log.Header, Expectations: c.log.Expectations, End: &reports.End{}}
+	for _, planned := range c.log.Plan.Checks {
+		if _, isRepeated := round.Cases[planned.ID]; isRepeated {
+			log.Plan.Checks = append(log.Plan.Checks, planned)
+		}
+	}
+
+	for _, results := range r.results {
+		log.Results = slices.Clone(results)
+		for i, result := range results {
+			if result.Code == reports.CaseDiffers && len(round.Cases[result.Check]) == 0 {
+				log.Results[i].Baseline = nil // a changed answer would replace the failure that is the suspect
+			}
+		}
+		all = append(all, reports.Assemble(&log).Checks...)
+	}
+	return all
+}

@@ -1,0 +1,157 @@
+package suspect
+
+import (
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// kind says what a suspect is, and so how it is repeated.
+type kind int
+
+const (
+	changedAnswer  kind = iota // a difference in a case
+	changedAging               // a difference in old data
+	changedVerdict             // a check that no longer applies, or no longer fails
+	newFailure
+)
+
+// suspect is a suspect with all that its repetitions have shown.
+type suspect struct {
+	reports.Suspect
+	kind         kind
+	isOpenAccess bool
+	// attempts is empty unless the kind is changedAnswer.
+	attempts reports.Attempts
+	// values has each value that a difference had on the new build, and symptoms the symptoms of each failure there.
+	values   []string
+	symptoms [][]reports.Symptom
+
+	rounds int
+	// isSampled is true after the first round for its entry, even if that round has repeated only other suspects.
+	isSampled bool
+}
+
+func ofDifference(d reports.Difference) *suspect {
+	s := &suspect{Suspect: reports.Suspect{Check: d.Check, Case: d.Case, Cause: d.Cause, Detail: d.Detail}, values: []string{d.Value}}
+
+	switch {
+	case d.Answer == nil:
+		s.kind = changedVerdict
+	case d.Attempts == nil:
+		s.kind = changedAging
+	default:
+		s.attempts = *d.Attempts
+		s.isOpenAccess = d.Answer.IsOfCaller && d.Answer.Before.Class == reports.AnswerForbidden
+	}
+	return s
+}
+
+func ofFailure(c reports.CheckResult) *suspect {
+	return &suspect{
+		Suspect: reports.Suspect{Check: c.ID, Detail: c.Reason},
+		kind:    newFailure, isOpenAccess: c.ShowsOpenAccess(), symptoms: [][]reports.Symptom{c.Observed()},
+	}
+}
+
+// isIntermittent reports whether only some attempts of the main run have shown the suspect.
+func (s *suspect) isIntermittent() bool { return s.attempts.Frequency.Shown < s.attempts.Frequency.Of }
+
+// isInLastRound is true for old data after one usable round, which takes minutes and has two copies of each item.
+func (s *suspect) isInLastRound() bool {
+	return s.rounds == len(rounds) || (s.kind == changedAging && s.New.Of > 0 && s.Old.Of > 0)
+}
+
+// count adds the results of a round. The new build comes first, because the old build counts only for what the new build does too.
+func (s *suspect) count(onNew, onOld []reports.CheckResult) {
+	for _, c := range onNew {
+		if c.ID == s.Check {
+			s.learn(c)
+			s.New = sum(s.New, s.frequencyIn(c))
+		}
+	}
+
+	for _, c := range onOld {
+		if c.ID == s.Check {
+			s.Old = sum(s.Old, s.frequencyIn(c))
+		}
+	}
+}
+
+func sum(a, b reports.Frequency) reports.Frequency {
+	return reports.Frequency{Shown: a.Shown + b.Shown, Of: a.Of + b.Of}
+}
+
+// learn keeps the way in which a repetition on the new build shows the suspect.
+func (s *suspect) learn(c reports.CheckResult) {
+	if s.kind == newFailure && isNewFailure(c) {
+		s.symptoms = append(s.symptoms, c.Observed())
+	}
+
+	d, isShown := s.differenceIn(c)
+	if !isShown || d.Attempts == nil {
+		return
+	}
+
+	s.Value = d.Value
+	s.attempts.IsRandom = s.attempts.IsRandom || d.Attempts.IsRandom
+	if !slices.Contains(s.values, d.Value) {
+		s.values = append(s.values, d.Value)
+	}
+}
+
+func isNewFailure(c reports.CheckResult) bool {
+	return c.Verdict.IsFailure() && (c.Expectation.Status == reports.Unexpected || c.Expectation.Excuse == reports.ExcuseNoResultInBaseline)
+}
+
+// frequencyIn returns how often a result of the check shows the suspect. A result that proves nothing has no attempts.
+func (s *suspect) frequencyIn(c reports.CheckResult) reports.Frequency {
+	d, isShown := s.differenceIn(c)
+
+	switch {
+	case s.kind == changedAnswer && isShown && s.hasValueOf(d):
+		return d.Attempts.Frequency
+	case s.kind == changedAnswer && isShown:
+		return reports.Frequency{Of: d.Attempts.Frequency.Of}
+	case s.kind == changedAnswer && c.Baseline != nil:
+		return reports.Frequency{Of: c.Baseline.Repeated[s.Case]}
+
+	case isShown || (isNewFailure(c) && s.hasSymptomsOf(c)):
+		return reports.Frequency{Shown: 1, Of: 1}
+	case s.kind == changedAnswer:
+	case s.kind == changedAging && (c.Baseline == nil || c.Baseline.Compared == 0):
+	case c.Verdict == reports.Pass || c.Verdict.IsFailure() || c.Code == reports.NoRequest:
+		return reports.Frequency{Of: 1}
+	}
+	return reports.Frequency{}
+}
+
+// differenceIn finds the suspect among the differences of a result. In old data, chance decides which case shows a cause.
+func (s *suspect) differenceIn(c reports.CheckResult) (found reports.Difference, isShown bool) {
+	if c.Baseline == nil {
+		return found, false
+	}
+
+	for _, d := range c.Baseline.Differences {
+		isSuspect := d.Cause == s.Cause && (d.Case == s.Case || s.kind == changedAging)
+		if isSuspect && (!isShown || d.Kind == reports.ChangedBehaviour) {
+			found = d
+			isShown = true
+		}
+	}
+	return found, isShown
+}
+
+// hasValueOf is false if each build always has a value of its own, so that an outdated baseline hides no change. A value that differs
+// between two starts of one build, such as a process id, matches any value.
+func (s *suspect) hasValueOf(d reports.Difference) bool {
+	return len(s.values) > 1 || s.values[0] == d.Value || d.Attempts.IsRandom
+}
+
+// hasSymptomsOf reports whether a failure is as bad as one of the failures on the new build.
+func (s *suspect) hasSymptomsOf(c reports.CheckResult) bool {
+	known := reports.Expecting(c.ID, c.Observed())
+	return slices.ContainsFunc(s.symptoms, func(symptoms []reports.Symptom) bool {
+		return len(reports.Unexcused(reports.CheckResult{ID: c.ID, Verdict: reports.Fail, Symptoms: symptoms}, known)) == 0
+	})
+}

@@ -1,0 +1,93 @@
+// Package suspect chooses what a run with a baseline repeats, and decides from the repetitions whether the build has changed. It sends
+// nothing. docs/reference/baseline.md has the rules, and the probabilities of wrong decisions.
+package suspect
+
+import (
+	"math"
+
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Evidence is what the repetitions of a suspect have shown. The main run does not count, because it has chosen the suspect.
+type Evidence struct {
+	New, Old reports.Frequency
+	// IsOldStored is true if Old has the attempts of the baseline, because the old build cannot be run.
+	IsOldStored bool
+	// MayVary and IsRandom have the meaning that they have in reports.Attempts.
+	MayVary, IsRandom bool
+	// IsOpenAccess is true for a forbidden request that was carried out.
+	IsOpenAccess bool
+	// IsLast is true if no further repetition can follow.
+	IsLast bool
+	// Suspects is the number of suspects of the run.
+	Suspects int
+}
+
+// Open is the decision that asks for further repetitions.
+const Open reports.Decision = ""
+
+const (
+	// significance is the probability that chance gives any suspect of a run frequencies that count as different.
+	significance = 0.01
+	// fewestRepetitions are needed for a confirmation before the last round.
+	fewestRepetitions = 3
+	// usualShare is the share of the repetitions that must show a suspect which the old build has never shown.
+	usualShare = 0.75
+	// similarShares is the largest distance between two shares that needs no further round.
+	similarShares = 0.25
+)
+
+// Decide returns what the evidence proves. It returns Open only before the last round.
+func Decide(e Evidence) reports.Decision {
+	decision, isClear := weigh(e)
+	if isClear || e.IsLast {
+		return decision
+	}
+	return Open
+}
+
+// weigh returns the most probable decision, and whether further repetitions are needless.
+func weigh(e Evidence) (_ reports.Decision, isClear bool) {
+	isAlways := e.New.Shown == e.New.Of
+
+	switch {
+	case e.New.Of == 0:
+		return reports.DecisionNotRepeated, false
+
+	// Clearing a suspect needs no old build. A rare open access gets all rounds, so that the old build can show it too.
+	case e.New.Shown == 0 && e.Old.Shown == 0:
+		return reports.DecisionNotReproduced, !e.IsOpenAccess
+	case e.Old.Of == 0:
+		return reports.DecisionNotRepeated, false
+
+	// Two stored attempts at an unsteady route prove little, so the new build must always give one answer.
+	case e.IsOldStored && e.MayVary && (!isAlways || e.IsRandom):
+		return reports.DecisionVaries, true
+	case e.IsOldStored && e.MayVary:
+		return reports.DecisionChanged, false
+
+	case e.Old.Shown == 0 && share(e.New) >= usualShare:
+		hasEnough := e.New.Of >= fewestRepetitions && (e.IsOldStored || e.Old.Of >= fewestRepetitions)
+		return reports.DecisionChanged, isAlways && hasEnough
+	case chanceOfExcess(e.New, e.Old) <= significance/float64(max(1, e.Suspects)):
+		return reports.DecisionChanged, false
+	case e.Old.Shown > 0:
+		return reports.DecisionVaries, share(e.New)-share(e.Old) <= similarShares
+	}
+	return reports.DecisionNotReproduced, false
+}
+
+func share(f reports.Frequency) float64 { return float64(f.Shown) / float64(f.Of) }
+
+// chanceOfExcess is Fisher's exact test: the probability that the first of two equal builds gets at least so many of all occurrences.
+func chanceOfExcess(first, second reports.Frequency) (chance float64) {
+	shown := first.Shown + second.Shown
+	for n := first.Shown; n <= min(shown, first.Of); n++ {
+		chance += binomial(first.Of, n) * binomial(second.Of, shown-n)
+	}
+	return chance / binomial(first.Of+second.Of, shown)
+}
+
+func binomial(n, k int) float64 {
+	return math.Gamma(float64(n+1)) / math.Gamma(float64(k+1)) / math.Gamma(float64(n-k+1))
+}

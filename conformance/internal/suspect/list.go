@@ -1,0 +1,173 @@
+package suspect
+
+import (
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// sampleSize is how many suspects of an entry are repeated first. If one of them is confirmed, the others need no repetition.
+const sampleSize = 4
+
+// Round says what to repeat on each build.
+type Round struct {
+	// Cases has the ids of cases by their check. A check without cases is repeated whole.
+	Cases map[string][]string
+	// Times is the number of repetitions, and SequentialTimes that number for scenarios that must run one after the other.
+	Times, SequentialTimes int
+}
+
+// rounds has the sizes of the rounds that a suspect can get.
+var rounds = []Round{{Times: 8, SequentialTimes: 3}, {Times: 16, SequentialTimes: 6}}
+
+// key identifies a suspect.
+type key struct{ check, testCase, cause string }
+
+// List has the suspects of a run.
+type List struct {
+	baseline *reports.Baseline
+	hasBase  bool
+	byKey    map[key]*suspect
+	// repeated has the suspects that were part of any round, and current the suspects of the last round.
+	repeated, current []*suspect
+}
+
+// NewList returns an empty list. hasBase is true if the old build can be run.
+func NewList(baseline *reports.Baseline, hasBase bool) *List {
+	return &List{baseline: baseline, hasBase: hasBase, byKey: map[key]*suspect{}}
+}
+
+// Next returns the next round for a run that includes the decisions so far. The round has no cases if nothing is left to decide.
+func (l *List) Next(run *reports.Run) Round {
+	var waiting []*suspect
+	for _, entry := range l.entriesOf(run) {
+		waiting = append(waiting, toRepeat(entry)...)
+	}
+
+	// All suspects get their first round before any gets its second, so that each has the same number of repetitions.
+	l.current = nil
+	for number, round := range rounds {
+		l.current = filter(waiting, func(s *suspect) bool { return s.rounds == number })
+		if len(l.current) > 0 {
+			round.Cases = casesOf(l.current)
+			return round
+		}
+	}
+	return Round{}
+}
+
+func casesOf(suspects []*suspect) map[string][]string {
+	cases := map[string][]string{}
+	for _, s := range suspects {
+		ids := cases[s.Check]
+		if s.kind == changedAnswer {
+			ids = append(ids, s.Case)
+		}
+		cases[s.Check] = ids
+	}
+	return cases
+}
+
+// entriesOf returns the suspects of each entry that fails the run.
+func (l *List) entriesOf(run *reports.Run) (entries [][]*suspect) {
+	for _, e := range run.FailingEntries() {
+		var members []*suspect
+		for _, d := range e.Differences {
+			members = append(members, l.add(ofDifference(d)))
+		}
+		for _, c := range e.Checks {
+			members = append(members, l.add(ofFailure(c)))
+		}
+		entries = append(entries, members)
+	}
+
+	// A slow run of the baseline does not excuse a failure.
+	for _, c := range run.Checks {
+		if l.isFailureWithoutBaseline(c) {
+			entries = append(entries, []*suspect{l.add(ofFailure(c))})
+		}
+	}
+	return entries
+}
+
+func (l *List) isFailureWithoutBaseline(c reports.CheckResult) bool {
+	isExcused := c.Verdict.IsFailure() && c.Expectation.Excuse == reports.ExcuseNoResultInBaseline
+	return isExcused && l.baseline.Verdicts[c.ID] == reports.Inconclusive
+}
+
+// add returns the same suspect if the list has it already.
+func (l *List) add(s *suspect) *suspect {
+	k := key{s.Check, s.Case, s.Cause}
+	if l.byKey[k] == nil {
+		l.byKey[k] = s
+	}
+	return l.byKey[k]
+}
+
+// toRepeat returns the suspects of an entry that need a further round. A sample can confirm an entry, but only all can clear it.
+func toRepeat(entry []*suspect) (chosen []*suspect) {
+	if slices.ContainsFunc(entry, func(s *suspect) bool { return s.Decision == reports.DecisionChanged }) {
+		return nil
+	}
+
+	// The first suspects are the quickest to repeat.
+	sample := filter(entry, func(s *suspect) bool { return s.kind == entry[0].kind && !s.isIntermittent() })
+	wasSampled := slices.ContainsFunc(entry, func(s *suspect) bool { return s.isSampled })
+	if len(sample) > 0 && !wasSampled {
+		chosen = sample[:min(sampleSize, len(sample))]
+	} else {
+		chosen = entry
+	}
+
+	for _, s := range entry {
+		s.isSampled = true
+	}
+	return filter(chosen, func(s *suspect) bool { return s.Decision == Open })
+}
+
+func filter(all []*suspect, isWanted func(*suspect) bool) []*suspect {
+	return slices.DeleteFunc(slices.Clone(all), func(s *suspect) bool { return !isWanted(s) })
+}
+
+// Count decides about the suspects of the last round. It gets the results of their checks on each build, once for each recording.
+func (l *List) Count(onNew, onOld []reports.CheckResult) {
+	for _, s := range l.current {
+		if s.rounds == 0 {
+			l.repeated = append(l.repeated, s)
+		}
+		s.rounds++
+	}
+
+	for _, s := range l.current {
+		s.count(onNew, onOld)
+		if !l.hasBase {
+			s.Old = l.stored(s)
+		}
+
+		s.Decision = Decide(Evidence{
+			New: s.New, Old: s.Old, IsOldStored: !l.hasBase, MayVary: s.attempts.MayVary, IsRandom: s.attempts.IsRandom,
+			IsOpenAccess: s.isOpenAccess, IsLast: s.isInLastRound(), Suspects: len(l.repeated),
+		})
+	}
+}
+
+// stored returns the attempts that the baseline has for a suspect. None of them shows it.
+func (l *List) stored(s *suspect) reports.Frequency {
+	switch {
+	case s.kind == changedAnswer:
+		return reports.Frequency{Of: 2}
+	case s.kind == newFailure && l.baseline.Verdicts[s.Check] == reports.Inconclusive:
+		return reports.Frequency{}
+	}
+	return reports.Frequency{Of: 1}
+}
+
+// Decided returns the suspects that have a decision.
+func (l *List) Decided() (all []reports.Suspect) {
+	for _, s := range l.repeated {
+		if s.Decision != Open {
+			all = append(all, s.Suspect)
+		}
+	}
+	return all
+}

@@ -1,0 +1,86 @@
+package judge
+
+import (
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// suspect has the changes of a case with one cause and one kind.
+type suspect struct {
+	kind reports.DifferenceKind
+	// proof has the attempts that show the suspect, and changes its changes in the last of those attempts.
+	proof   []AttemptResult
+	changes []baseline.Change
+	// accidents counts the attempts in proof that have an error, or lack their data.
+	accidents int
+	isRandom  bool
+}
+
+// suspectsOf returns what any attempt at a case answers differently than the baseline. It also returns the number of attempts that
+// could have shown any change, because they have had no accident.
+func (res *Results) suspectsOf(c *testcase.Case) (all []*suspect, usable int) {
+	old, _ := res.oracle.InBaseline(c)
+	for _, a := range res.Attempts[c] {
+		if !a.Differs {
+			usable++
+			continue
+		}
+
+		isAccident := hasFault(a.Whole) && !slices.ContainsFunc(old.Attempts, hasFault)
+		if !isAccident {
+			usable++
+		}
+
+		for _, found := range res.suspectsIn(c, old, a) {
+			if isAccident {
+				found.accidents = 1
+			}
+			all = join(all, found)
+		}
+	}
+	return all, usable
+}
+
+func hasFault(a baseline.Attempt) bool { return a.IsBlocked || a.HasError() }
+
+// suspectsIn groups the changes of one attempt.
+func (res *Results) suspectsIn(c *testcase.Case, old baseline.Case, a AttemptResult) (all []*suspect) {
+	for _, change := range res.oracle.Baseline.Changes(old, []baseline.Attempt{a.Whole}) {
+		found := &suspect{kind: res.kindOf(c, change, a), proof: []AttemptResult{a}, changes: []baseline.Change{change}}
+		if at := slices.IndexFunc(all, found.isLike); at >= 0 {
+			all[at].changes = append(all[at].changes, change)
+		} else {
+			all = append(all, found)
+		}
+	}
+	return all
+}
+
+func (s *suspect) isLike(other *suspect) bool {
+	return s.kind == other.kind && s.changes[0].Cause == other.changes[0].Cause
+}
+
+// join adds the suspect of one attempt to the suspects of the attempts before.
+func join(all []*suspect, found *suspect) []*suspect {
+	at := slices.IndexFunc(all, found.isLike)
+	if at < 0 {
+		return append(all, found)
+	}
+
+	s := all[at]
+	isSame := func(a, b baseline.Change) bool { return a.Path == b.Path && a.New == b.New }
+	s.isRandom = s.isRandom || !slices.EqualFunc(s.changes, found.changes, isSame)
+	s.proof = append(s.proof, found.proof...)
+	s.changes = found.changes
+	s.accidents += found.accidents
+	return all
+}
+
+// needsConfirmation is false for what only some attempts show, if it is harmless or a server error. The run counts such errors by route.
+func (s *suspect) needsConfirmation(usable int) bool {
+	isIntermittent := len(s.proof) < usable+s.accidents
+	return !isIntermittent || (s.kind == reports.ChangedBehaviour && !s.changes[0].IsToError())
+}

@@ -1,0 +1,231 @@
+package reports
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+)
+
+// Confirmation has what a run has found out by repeating some checks after all others.
+type Confirmation struct {
+	// Results replace the results of the checks that were inconclusive at first.
+	Results  []Result  `json:"results,omitempty"`
+	Suspects []Suspect `json:"suspects,omitempty"`
+	// HasBase is true if the old build could be run. Otherwise the attempts in the baseline stand for that build.
+	HasBase bool `json:"hasBase,omitempty"`
+	// Problem says why a repetition could not be made. It is empty as a rule.
+	Problem string        `json:"problem,omitempty"`
+	Lasted  time.Duration `json:"lasted"`
+}
+
+// Suspect is a difference from the baseline, or a new failure of a check, that a run has repeated.
+type Suspect struct {
+	Check string `json:"check"`
+	// Case and Cause identify a difference. Both are absent for a failure of the check.
+	Case  string `json:"case,omitempty"`
+	Cause string `json:"cause,omitempty"`
+	// Detail is what the run has seen first, and Value the value of the difference in the repetitions.
+	Detail string `json:"detail"`
+	Value  string `json:"value,omitempty"`
+	// Decision is changed, varies, not-reproduced or not-repeated.
+	Decision Decision `json:"decision"`
+	// New and Old say how often the repetitions on each build have shown the suspect.
+	New Frequency `json:"new"`
+	Old Frequency `json:"old"`
+}
+
+// Frequency says in how many of some attempts something has shown.
+type Frequency struct {
+	Shown int `json:"shown"`
+	Of    int `json:"of"`
+}
+
+// Decision is what the repetitions of a suspect prove.
+type Decision string
+
+const (
+	DecisionChanged       Decision = "changed"        // it fails the run
+	DecisionVaries        Decision = "varies"         // both builds show it
+	DecisionNotReproduced Decision = "not-reproduced" // the new build has not shown it again, or too seldom to blame that build
+	DecisionNotRepeated   Decision = "not-repeated"   // it could not run again, so its check is inconclusive
+)
+
+var decisionTexts = map[Decision]string{
+	DecisionChanged: "changed", DecisionVaries: "varies in both builds", DecisionNotReproduced: "not reproduced", DecisionNotRepeated: "not repeated",
+}
+
+// Clears reports whether a suspect with the decision has no effect on the exit code.
+func (d Decision) Clears() bool { return d == DecisionVaries || d == DecisionNotReproduced }
+
+// Attempts says how the attempts at a case show a difference.
+type Attempts struct {
+	Frequency Frequency `json:"frequency"`
+	// IsRandom is true if the attempts have several new values.
+	IsRandom bool `json:"random,omitempty"`
+	// MayVary is true if the attempts of the baseline may agree only by chance, because other answers of the route vary there.
+	MayVary bool `json:"mayVary,omitempty"`
+}
+
+// FailingEntry is a line in the list of changes that fails the run. Each difference names its check, and the best example comes first.
+type FailingEntry struct {
+	Differences []Difference
+	Checks      []CheckResult
+}
+
+// FailingEntries returns the changes since the baseline that fail the run, grouped by their probable causes.
+func (r *Run) FailingEntries() (all []FailingEntry) {
+	for _, e := range r.changes() {
+		if !e.Fails() {
+			continue
+		}
+
+		failing := FailingEntry{Checks: e.Checks}
+		for _, d := range e.Differences {
+			d.Check = d.check
+			failing.Differences = append(failing.Differences, d.Difference)
+		}
+		all = append(all, failing)
+	}
+	return all
+}
+
+// ShowsOpenAccess reports whether the check has failed because the server has carried out a forbidden request.
+func (c CheckResult) ShowsOpenAccess() bool { return c.impact() == accessAllowed }
+
+// confirmationOf returns the zero value if a run has repeated nothing.
+func confirmationOf(log *Log) Confirmation {
+	if log.End == nil || log.End.Confirmation == nil {
+		return Confirmation{}
+	}
+	return *log.End.Confirmation
+}
+
+// FinalResults returns the results, with the repeated result of each check that was inconclusive at first.
+func (l *Log) FinalResults() []Result {
+	results := slices.Clone(l.Results)
+	for _, repeated := range confirmationOf(l).Results {
+		if at := slices.IndexFunc(results, func(r Result) bool { return r.Check == repeated.Check }); at >= 0 {
+			results[at] = repeated
+		}
+	}
+	return results
+}
+
+func (c Confirmation) suspectsOf(check string) (own []Suspect) {
+	for _, s := range c.Suspects {
+		if s.Check == check {
+			own = append(own, s)
+		}
+	}
+	return own
+}
+
+// applyDecisions leaves only the confirmed suspects as failures of the check. The comparison of the check must be a copy.
+func (c *CheckResult) applyDecisions(suspects []Suspect) {
+	for _, s := range suspects {
+		if s.Case == "" {
+			c.decideFailure(s)
+		} else if c.Baseline != nil {
+			c.Baseline.decideDifference(s)
+		}
+	}
+
+	// This comes last, so that a cleared failure does not excuse a case that was not repeated.
+	for _, s := range suspects {
+		hasOwnFailure := failed(c.Verdict) && c.Expectation.Status == Unexpected
+		if s.Decision == DecisionNotRepeated && (s.Case == "" || !hasOwnFailure) {
+			c.Verdict = Inconclusive
+			c.Code = string(DecisionNotRepeated)
+			c.Reason = s.String()
+			c.Deviation = nil
+			c.Expectation = Standing{Status: Unexpected}
+		}
+	}
+}
+
+func (c *CheckResult) decideFailure(s Suspect) {
+	switch {
+	case !failed(c.Verdict): // a later release has evaluated the log again
+	case s.Decision.Clears():
+		c.Expectation = Standing{Status: Expected, Excuse: ExcuseCleared, Reason: s.evidence()}
+	case c.Expectation.Excuse == ExcuseNoResultInBaseline:
+		c.Expectation = Standing{Status: Unexpected}
+	}
+}
+
+func (b *BaselineComparison) decideDifference(s Suspect) {
+	isSuspect := func(d Difference) bool { return d.Case == s.Case && d.Cause == s.Cause }
+	if s.Decision != DecisionChanged {
+		b.Differences = slices.DeleteFunc(b.Differences, isSuspect)
+		return
+	}
+
+	for i, d := range b.Differences {
+		if isSuspect(d) && d.Kind == ChangedBehaviour {
+			b.Differences[i].Value = cmp.Or(s.Value, d.Value)
+		}
+	}
+}
+
+// String returns the suspect with its decision and its counts.
+func (s Suspect) String() string {
+	return fmt.Sprintf("%s: %s; %s", cmp.Or(s.Case, s.Check), s.Detail, s.evidence())
+}
+
+func (s Suspect) evidence() string {
+	return fmt.Sprintf("%s (new build: %d of %d, old build: %d of %d)", decisionTexts[s.Decision], s.New.Shown, s.New.Of, s.Old.Shown, s.Old.Of)
+}
+
+// statements list the cleared suspects, and say why a repetition could not be made.
+func (c Confirmation) statements() (all []Statement) {
+	if c.Problem != "" {
+		all = append(all, Statement{Topic: "not-repeated", Kind: StatementWarning, Text: "A repetition could not be made: " + c.Problem})
+	}
+	if len(c.Suspects) == 0 {
+		return all
+	}
+
+	note := Statement{Topic: topicSuspects, Kind: StatementNote}
+	counts := map[string]int{}
+	for _, s := range c.Suspects {
+		counts[decisionTexts[s.Decision]]++
+		if s.Decision.Clears() {
+			note.Details = append(note.Details, s.String())
+		}
+	}
+
+	var parts []string
+	for _, text := range byFrequency(counts) {
+		parts = append(parts, fmt.Sprintf("%s (%d)", text, counts[text]))
+	}
+
+	builds := "on the new build; --base would also run the old build"
+	if c.HasBase {
+		builds = "on both builds"
+	}
+	note.Text = fmt.Sprintf("%s ran again for %s, %s. Results: %s.",
+		number(len(c.Suspects), "suspected change"), Duration(c.Lasted), builds, joinWithAnd(parts))
+	return slices.Concat(all, c.rareSuspects(), []Statement{note})
+}
+
+// rareSuspects returns a warning about the cleared suspects that only the new build has shown again, or none.
+func (c Confirmation) rareSuspects() []Statement {
+	var details []string
+	for _, s := range c.Suspects {
+		if s.Decision == DecisionNotReproduced && s.New.Shown > 0 {
+			details = append(details, s.String())
+		}
+	}
+	if len(details) == 0 {
+		return nil
+	}
+
+	text := number(len(details), "suspected change") + " came again, but too seldom to fail the run."
+	if !c.HasBase {
+		text += " Name the old build with --base, to find out whether it varies too."
+	}
+	return []Statement{{Topic: "rare-suspects", Kind: StatementWarning, Text: text, Details: details}}
+}
+
+const topicSuspects = "suspects"
