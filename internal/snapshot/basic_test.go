@@ -165,3 +165,30 @@ func TestADisabledInstanceThatIsNotListedIsNotMissing(t *testing.T) {
 		g.Expect(taken.Text()).To(ContainSubstring("disabled instances of DEFAULT_GROUP@@db"))
 	})
 }
+
+func TestABasicServerGetsBackWhatItShowsAndTheRestIsNamed(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		first := parse(t, `
+configs: [{dataId: a, content: x, type: yaml}, {dataId: b, content: x}]
+services: [{name: db, instances: [{ip: 127.0.0.9, port: 9, weight: 2}]}]`)
+		basic, whole := startBasic(t, first)
+		before := stateOf(t, whole)
+
+		var backup snapshot.Snapshot
+		options := restore.Options{CatchUp: restore.NewCopy(), HealthyInstances: restore.Delete}
+		options.SaveBackup = func(s snapshot.Snapshot) error {
+			backup = throughFile(t, s)
+			return nil
+		}
+		g.Expect(options.CatchUp.Record(planOf(t, first, basic, options))).To(Succeed())
+
+		plan := planOf(t, parse(t, `configs: [{dataId: a, content: z}]`), basic, options)
+		g.Expect(plan.Text()).To(ContainSubstring("no undo    configuration b: its content is saved, but the server does not show its appName"))
+		g.Expect(plan.Apply(t.Context())).To(Succeed())
+		g.Expect(backup.About().Replaced).To(HaveLen(3))
+
+		g.Expect(planOf(t, backup, basic, restore.Options{}).Apply(t.Context())).To(Succeed())
+		g.Expect(stateOf(t, whole)).To(Equal(before))
+	})
+}

@@ -395,7 +395,7 @@ func (c Command) listConflicts(lines []string) error {
 
 	c.list("conflict", lines)
 
-	advice := "give each item the same values on both sides"
+	advice := "follow the advice in each line, or give the item the same values on both sides"
 	if c.isUndo {
 		advice = "the backup has their earlier values"
 	}
