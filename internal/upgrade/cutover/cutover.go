@@ -149,6 +149,11 @@ func (c Clusters) unread(d compare.Diff) []string {
 	for _, u := range d.NotCompared() {
 		lines = append(lines, snapshot.DescribeUnread(u))
 	}
+	for _, u := range d.UnreadBefore {
+		if !snapshot.Hides(u) && c.Old.Version() == "" {
+			lines = append(lines, snapshot.NameOfUnread(u)+": the old cluster shows neither this API nor its version, so a gateway may close both")
+		}
+	}
 	for _, m := range c.New.About().Mismatches {
 		if m.Symptom == snapshot.GetsError {
 			lines = append(lines, snapshot.KeyOfMismatch(m).String()+": "+snapshot.DescribeMismatch(m))
@@ -169,11 +174,6 @@ func notVisible(d compare.Diff) []string {
 	}
 	if len(d.Omitted) > 0 {
 		lines = append(lines, strings.Join(d.Omitted, "; "))
-	}
-	for _, u := range d.UnreadBefore {
-		if !snapshot.Hides(u) {
-			lines = append(lines, "in the old cluster: "+snapshot.DescribeUnread(u))
-		}
 	}
 
 	return lines

@@ -38,6 +38,7 @@ func TestTheAnswer(t *testing.T) {
 		"a random password": {old: `users: [{name: bob, password: a}]`, now: `users: [{name: bob, password: a}]`, answer: cutover.No, text: "random password"},
 		"unread clients":    {old: empty, now: empty, about: `unread: [{part: clients, cause: forbidden}], `, answer: cutover.Unknown, text: "--user"},
 		"unread data":       {old: empty, now: empty, about: `unread: [{part: configs, cause: failed}], `, answer: cutover.Unknown},
+		"a hidden version":  {old: empty, now: empty, about: `unread: [{part: users, cause: unsupported}], `, answer: cutover.Unknown, text: "gateway"},
 		"unnamed members":   {old: empty, now: empty, unnamed: []string{"name all of a,b"}, answer: cutover.Unknown, text: "name all of a,b"},
 		"an error for clients": {
 			old: empty, now: web, aboutNew: fmt.Sprintf(mismatch, snapshot.Service, "web", snapshot.GetsError), answer: cutover.Unknown, text: "an error",
