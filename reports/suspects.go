@@ -177,7 +177,7 @@ func (s Suspect) evidence() string {
 	return fmt.Sprintf("%s (new build: %d of %d, old build: %d of %d)", decisionTexts[s.Decision], s.New.Shown, s.New.Of, s.Old.Shown, s.Old.Of)
 }
 
-// statements list the cleared suspects, and say why a repetition could not be made.
+// statements list the suspects that were not confirmed, and say why a repetition could not be made.
 func (c Confirmation) statements() (all []Statement) {
 	if c.Problem != "" {
 		all = append(all, Statement{Topic: "not-repeated", Kind: StatementWarning, Text: "A repetition could not be made: " + c.Problem})
@@ -190,7 +190,7 @@ func (c Confirmation) statements() (all []Statement) {
 	counts := map[string]int{}
 	for _, s := range c.Suspects {
 		counts[decisionTexts[s.Decision]]++
-		if s.Decision.Clears() {
+		if s.Decision != DecisionChanged {
 			note.Details = append(note.Details, s.String())
 		}
 	}

@@ -123,15 +123,18 @@ func (f *conformanceFlags) saveBase(run *reports.Run, kept *conformance.Baseline
 
 // addBuilds lets a run start both builds for its repetitions. The server of the main run ends before the first of those starts.
 func (f *conformanceFlags) addBuilds(o *conformance.Options, main *target.Servers, needs target.Options) {
+	o.OneBuildAtATime = f.old != nil && f.mayShareResources(main.Source)
+
+	// A new server on the user's database would have the old data, and may not start with it.
+	keepsServer := !f.tested.IsOwned() || (f.tested.NamesDatabase() && !o.OneBuildAtATime)
 	endMain := func() error { return nil }
-	if f.tested.IsOwned() {
+	if !keepsServer {
 		endMain = sync.OnceValue(main.Close)
 		o.Fresh = f.starter(f.tested.Spec, needs, "again", endMain)
 	}
 
 	if f.old != nil {
 		o.Base = f.starter(f.old.Spec, needs, baseDir, endMain)
-		o.OneBuildAtATime = f.mayShareResources(main.Source)
 	}
 }
 
