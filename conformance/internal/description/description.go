@@ -103,6 +103,9 @@ type Operation struct {
 	Ordered     bool `yaml:"ordered"`
 	// BuiltInEntries, unless nil, has the variables with which a list shows the entries that Nacos creates itself.
 	BuiltInEntries *string `yaml:"builtInEntries"`
+	// SharesValue is true if a server may keep one value for all requests, whatever names they have. The cases then run one after the
+	// other, and the ordinary request comes before each.
+	SharesValue bool `yaml:"sharesValue"`
 	// ChangesServer is true if the operation concerns all users of a server. Its cases come last, one after the other.
 	ChangesServer bool `yaml:"changesServer"`
 

@@ -57,11 +57,6 @@ func ofFailure(c reports.CheckResult) *suspect {
 // isIntermittent reports whether only some attempts of the main run have shown the suspect.
 func (s *suspect) isIntermittent() bool { return s.attempts.Frequency.Shown < s.attempts.Frequency.Of }
 
-// isInLastRound is true for old data after one usable round, which takes minutes and has two copies of each item.
-func (s *suspect) isInLastRound() bool {
-	return s.rounds == len(rounds) || (s.kind == changedAging && s.New.Of > 0 && s.Old.Of > 0)
-}
-
 // count adds the results of a round. The new build comes first, because the old build counts only for what the new build does too.
 func (s *suspect) count(onNew, onOld []reports.CheckResult) {
 	for _, c := range onNew {

@@ -146,7 +146,7 @@ func (l *List) Count(onNew, onOld []reports.CheckResult) {
 
 		s.Decision = Decide(Evidence{
 			New: s.New, Old: s.Old, IsOldStored: !l.hasBase, MayVary: s.attempts.MayVary, IsRandom: s.attempts.IsRandom,
-			IsOpenAccess: s.isOpenAccess, IsLast: s.isInLastRound(), Suspects: len(l.repeated),
+			IsOpenAccess: s.isOpenAccess, IsLast: s.rounds == len(rounds), Suspects: len(l.repeated),
 		})
 	}
 }

@@ -1,8 +1,10 @@
 package sweep
 
 import (
+	"cmp"
 	"maps"
 	"math"
+	"math/rand/v2"
 	"net/http"
 	"reflect"
 	"slices"
@@ -231,5 +233,39 @@ func TestOneReloadOfRolesDoesNotBecomeTheBaseline(t *testing.T) {
 	}
 	if _, differences := keep(t, old, forgetRoles(math.MaxInt), check); len(differences) == 0 {
 		t.Error("expected a change on a server that always forgets its roles")
+	}
+}
+
+// withSharedState returns a server with one log level and a default namespace that can be renamed, as gonacos has them.
+func withSharedState() func(description.Request, send.Transport) send.Response {
+	var mu sync.Mutex
+	state := map[string]string{}
+
+	return func(r description.Request, next send.Transport) send.Response {
+		time.Sleep(rand.N(20 * time.Millisecond))
+		answer := next(r)
+		fields := r.FieldsIn("")
+
+		mu.Lock()
+		defer mu.Unlock()
+		switch {
+		case r.Route.Name == "set-log-level":
+			state["level"] = cmp.Or(strings.TrimSpace(fields["logLevel"]), state["level"])
+			answer.Answer = api.Answer{Status: http.StatusOK, Body: state["level"]}
+		case r.Route.Name == "rename-namespace" && fields["namespaceId"] == "public":
+			state["name"] = fields["namespaceName"]
+		case r.Route.Name == "get-namespace" && fields["namespaceId"] == "public":
+			answer.Answer = api.Answer{Status: http.StatusOK, Body: `{"namespaceShowName":"` + state["name"] + `"}`}
+		}
+		return answer
+	}
+}
+
+func TestCasesDoNotMeetAtSharedState(t *testing.T) {
+	checks := []string{"ops.sweep.set-log-level.v1", "namespace.sweep.harmful.rename-namespace-v2", "namespace.sweep.harmful.delete-namespace-v2"}
+	old, _ := keep(t, nil, withSharedState(), checks...)
+
+	if _, differences := keep(t, old, withSharedState(), checks...); len(old.Cases) == 0 || len(differences) > 0 {
+		t.Errorf("expected cases without a difference, found %d cases and %v", len(old.Cases), differences)
 	}
 }

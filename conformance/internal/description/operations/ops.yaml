@@ -204,11 +204,13 @@ operations:
       v3-naming: PUT /v3/admin/ns/ops/log
       v3-config: PUT /v3/admin/cs/ops/log
     parameters: [logName, logLevel]
+    sharesValue: true
     shows: []
     lasts: true
   - name: set-core-log-level
     access: admin
     routes: {v2: PUT /v2/core/ops/log, v3: PUT /v3/admin/core/ops/log}
     parameters: [logSettings]
+    sharesValue: true
     shows: []
     lasts: true

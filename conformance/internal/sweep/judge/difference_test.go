@@ -100,3 +100,26 @@ func TestBrokenReadIsOneCauseForItselfAndItsWrites(t *testing.T) {
 		t.Errorf("expected that a missing read blocks a race, found %+v", cause)
 	}
 }
+
+func TestARaceIsNotBlamedForWhatItsOrderDoesNotDecide(t *testing.T) {
+	shows := func(weight, kind string) view.Observation {
+		return view.Observation{Reads: []view.Answer{{Outcome: compare.Accepted, Facts: compare.Facts{"weight": weight, "type": kind}}}}
+	}
+	route := StandardFor(Subject{Release: "2.5.1"}).Ordinary[0].Route
+	race := &testcase.Case{Route: route, Class: testcase.Racing, Reads: []testcase.Step{{Route: route}}}
+	recorded := []view.Observation{shows("1", "none"), shows("2", "none")}
+
+	for name, test := range map[string]struct {
+		found                view.Observation
+		isAsInOrder, differs bool
+	}{
+		"the server always has another type": {shows("2", "other"), true, false},
+		"only the race gives another type":   {shows("2", "other"), false, true},
+		"neither write has its effect":       {shows("3", "none"), true, true},
+	} {
+		test.found.IsAsInOrder = test.isAsInOrder
+		if d := Compare(race, test.found, recorded); (d != nil) != test.differs {
+			t.Errorf("%s: expected a difference: %t, found %v", name, test.differs, d)
+		}
+	}
+}

@@ -263,8 +263,12 @@ func (a *Attempt) attemptAll(ctx context.Context, cases []*testcase.Case, record
 			return cases[i:]
 		}
 
-		if c.Schedule == testcase.Alone || c.SpoilsOwnReads() {
+		if c.Schedule == testcase.Alone || c.SpoilsOwnReads() || c.Route.SharesValue {
 			a.run.alone <- struct{}{}
+			if c.Route.SharesValue && c.Caller == nil && a.run.keepsAnswers() {
+				a.run.NewAttempt(a.pace).Send(ctx, c.Route, nil)
+			}
+
 			a.attemptOnce(ctx, c, record)
 			<-a.run.alone
 			continue

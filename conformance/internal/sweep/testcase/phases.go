@@ -11,6 +11,8 @@ const (
 	mainPhase
 	// spoiledListsPhase has the cases for which SpoilsLists is true.
 	spoiledListsPhase
+	// renamedDefaultPhase renames the default namespace. Some servers allow that, and no undo gives the old name back.
+	renamedDefaultPhase
 
 	phaseCount
 )
@@ -23,6 +25,8 @@ func (c *Case) phase() phase {
 		return blankRolesPhase
 	case c.SpoilsLists():
 		return spoiledListsPhase
+	case c.Route.Name == "rename-namespace" && c.Schedule == Alone && c.Input == Described:
+		return renamedDefaultPhase
 	}
 	return mainPhase
 }
