@@ -72,13 +72,22 @@ func (all replacements) has(key snapshot.Key) bool {
 
 // planBackup finds what Apply saves, and which of those items cannot be put back whole.
 func (r *Plan) planBackup(ctx context.Context, p planner) {
-	r.replaced = r.findReplaced()
+	r.irreversible = map[snapshot.Key]string{}
+	defaults := r.overwrittenDefaults()
+	for key := range defaults {
+		if isEmptyByDefault(key) {
+			r.irreversible[key] = noEmptySwitch
+			delete(defaults, key)
+		}
+	}
+
+	r.replaced = r.findReplaced(defaults)
 	if len(r.replaced) == 0 {
 		return
 	}
 
 	r.backup = r.replaced.partOf(r.found)
-	r.irreversible = r.obstaclesOfUndo(ctx, p)
+	maps.Copy(r.irreversible, r.obstaclesOfUndo(ctx, p))
 	for key := range r.replaced {
 		if limit := p.limitOfBackup(key); limit != "" {
 			r.irreversible[key] = cmp.Or(r.irreversible[key], limit)
@@ -86,11 +95,11 @@ func (r *Plan) planBackup(ctx context.Context, p planner) {
 	}
 }
 
-func (r *Plan) findReplaced() replacements {
+func (r *Plan) findReplaced(defaults map[snapshot.Key]bool) replacements {
 	wanted := withEphemeralSettings(r.wanted)
 	all := replacements{}
 	for _, s := range r.Steps {
-		if !s.overwrites() {
+		if !s.overwrites() && !defaults[s.Key] {
 			continue
 		}
 
@@ -99,7 +108,9 @@ func (r *Plan) findReplaced() replacements {
 		if wanted[s.Key].IsUnhealthy {
 			written[snapshot.HealthyAttribute] = "false"
 		}
-		all[s.Key] = seed.Replaced{Deleted: s.deletes, Written: written}
+
+		getsDefault := hasDefault(s.Key) && wanted[s.Key].Count == 0
+		all[s.Key] = seed.Replaced{Deleted: s.deletes || getsDefault, Written: written}
 	}
 
 	for _, service := range r.found.Services {
@@ -144,12 +155,15 @@ func (all replacements) partOf(found snapshot.Snapshot) (backup snapshot.Snapsho
 	backup.Seed.Snapshot = &seed.Snapshot{
 		Time: about.Time, Format: about.Format, Contents: about.Contents, DataKeys: about.DataKeys, Nodes: about.Nodes,
 	}
+
+	backup.Switches = savedRows(all, found.Switches, snapshot.SwitchKey)
 	for _, key := range slices.SortedFunc(maps.Keys(all), snapshot.CompareKeys) {
 		row := seed.Replaced{Kind: string(key.Kind), Namespace: key.Namespace, Name: key.Name, Member: key.Member, Deleted: all[key].Deleted}
 		if len(all[key].Written) > 0 {
 			row.Written = all[key].Written
 		}
 		backup.Seed.Snapshot.Replaced = append(backup.Seed.Snapshot.Replaced, row)
+		backup.Switches = addDefaultSwitch(backup.Switches, key)
 	}
 
 	backup.Namespaces = savedRows(all, found.Namespaces, func(n seed.Namespace) snapshot.Key {
@@ -159,7 +173,6 @@ func (all replacements) partOf(found snapshot.Snapshot) (backup snapshot.Snapsho
 	backup.Users = savedRows(all, found.Users, func(u seed.User) snapshot.Key { return userKey(u.Name) })
 	backup.Roles = savedRows(all, found.Roles, snapshot.RoleKey)
 	backup.Permissions = savedRows(all, found.Permissions, snapshot.PermissionKey)
-	backup.Switches = savedRows(all, found.Switches, snapshot.SwitchKey)
 	for _, service := range found.Services {
 		if part, isSaved := all.partOfService(service); isSaved {
 			backup.Services = append(backup.Services, part)
@@ -182,6 +195,7 @@ func (all replacements) partOfService(s seed.Service) (part seed.Service, isSave
 	}
 
 	part = s
+	part.Clusters = all.clustersOf(s)
 	part.Instances = slices.DeleteFunc(slices.Clone(s.Instances), isUnneeded)
 	part.EphemeralBeside = slices.DeleteFunc(slices.Clone(s.EphemeralBeside), isUnneeded)
 	part.EphemeralInstances = 0

@@ -116,8 +116,7 @@ func (p *planner) addServiceRemovals(all map[snapshot.Key]Step, s, wanted seed.S
 	}
 	for _, c := range s.Clusters {
 		if slices.ContainsFunc(wanted.Instances, func(i seed.Instance) bool { return cmp.Or(i.Cluster, api.DefaultCluster) == c.Name }) {
-			byDefault := seed.Cluster{Name: c.Name, Checker: seed.Checker{Type: "TCP"}}
-			all[snapshot.ServiceKey(snapshot.Cluster, s, c.Name)] = Step{write: p.updateCluster(id, byDefault)}
+			all[snapshot.ServiceKey(snapshot.Cluster, s, c.Name)] = Step{write: p.updateCluster(id, defaultCluster(c.Name))}
 		}
 	}
 }

@@ -57,7 +57,7 @@ func (o overlap) check(of store) error {
 // overlapWith counts only the items of a store that say something about the source of a plan.
 func (c *Copy) overlapWith(r *Plan, of store) (o overlap) {
 	items := r.source.Items()
-	services := r.source.ServicesByKey()
+	inUse := settingsInUse(r.source)
 	for key := range c.items {
 		isSetting := key.Kind == snapshot.Settings || key.Kind == snapshot.Cluster
 		switch {
@@ -66,7 +66,7 @@ func (c *Copy) overlapWith(r *Plan, of store) (o overlap) {
 		case compare.IsBuiltInAdministrator(key): // every cluster has it
 		case items[key].Count > 0:
 			o.found++
-		case isSetting && len(services[key.Owner()].Instances) == 0: // servers remove a service whose clients have moved
+		case isSetting && !inUse[key]: // the settings of a service or a cluster go when its clients have moved
 		case r.present[key].Count == 0 && snapshot.WasRead(r.found.About(), key): // both sides have deleted it
 		case snapshot.WasRead(r.source.About(), key):
 			o.absent++

@@ -73,7 +73,7 @@ func (p *planner) chooseSaved(backup snapshot.Snapshot) {
 		switch {
 		case p.missing[key] && !replaced.Deleted:
 			p.leaveAlone(key, deletedSinceBackup)
-		case saved[key].Count > 0 && present[key].Count > 0 && !disputed[key]:
+		case (saved[key].Count > 0 || hasDefault(key)) && present[key].Count > 0 && !disputed[key]:
 			p.compareSaved(key, clusters[key], saved[key], present[key])
 		}
 	}

@@ -71,6 +71,25 @@ func (s *site) values() map[snapshot.Key]string {
 	return all
 }
 
+// settings returns the keys of the settings in anyState that have a value on the new server, which may be the default.
+func (s *site) settings() []snapshot.Key {
+	keys := []snapshot.Key{{Kind: snapshot.Switch, Name: "pushCacheMillis"}}
+	for key := range s.itemsOf(s.nodes["new"]) {
+		switch key.Kind {
+		case snapshot.Service:
+			key.Kind = snapshot.Settings
+			keys = append(keys, key)
+		case snapshot.Instance:
+			_, cluster, _ := strings.Cut(strings.TrimSuffix(key.Member, ")"), "(")
+			key.Kind = snapshot.Cluster
+			key.Member = cmp.Or(cluster, api.DefaultCluster)
+			keys = append(keys, key)
+		}
+	}
+
+	return keys
+}
+
 // anyState has alternatives between < and >. The innermost alternatives are chosen first.
 const anyState = `
 namespaces: [<|{id: prod, name: <one|two><|, description: live>}>]
@@ -219,6 +238,7 @@ func checkUndo(s *site, line behaviour.Line, random *rand.Rand) {
 		s.deleteConfig(api.Config{DataID: "d"})
 	}
 	before := s.values()
+	settings := s.settings()
 
 	backup := s.catchUpUntilKilled(&k, random, randomState(random))
 	time.Sleep(time.Duration(random.IntN(2)) * 3 * time.Minute) // virtual time, in which the server removes empty services
@@ -231,6 +251,12 @@ func checkUndo(s *site, line behaviour.Line, random *rand.Rand) {
 	if backup != "" {
 		s.out.Reset()
 		code = s.undo(backup)
+	}
+
+	for _, key := range settings {
+		if before[key] == "" && edited[key] != "" {
+			before[key] = "" // the default must come back too
+		}
 	}
 
 	expected := maps.Clone(edited)
@@ -404,4 +430,50 @@ func TestCutoverRefusesTwoNamesOfOneServerAndOnlyReads(t *testing.T) {
 			s.Expect(exit.Code(err)).To(Equal(reports.ExitUsage))
 		})
 	}
+}
+
+func TestAnUndoPutsBackDefaults(t *testing.T) {
+	const switches = "\nswitches: [{entry: pushEnabled, value: 'false'}, {entry: pushVersion, value: 'go:1.2.3'}]"
+
+	for i, line := range []behaviour.Line{"1.4", "2.0", "2.5", "3.2"} {
+		synctest.Test(t, func(t *testing.T) {
+			s := newSite(t)
+			s.start("new", line, "services: [{name: db, instances: [{ip: 127.9.0.1, port: 9}]}]")
+			s.command.CatchUp = i%2 == 0
+			before := s.values()
+
+			s.Expect(s.restore(strings.Replace(provider, "NONE", "HTTP, path: /a", 1)+switches)).To(BeZero(), s.out.String)
+			restored := s.values()
+			s.Expect(restored).To(HaveLen(len(before) + 4))
+
+			// The second run takes the backup of the first run.
+			for _, expected := range []map[snapshot.Key]string{before, restored} {
+				s.Expect(s.undo(backupIn(s.out.String()))).To(BeZero(), s.out.String)
+				s.Expect(s.values()).To(Equal(expected), s.out.String)
+			}
+
+			s.restore(provider + "\nswitches: [{entry: masters, value: a}]")
+			s.Expect(s.out.String()).To(ContainSubstring("no undo    switch masters"))
+		})
+	}
+}
+
+func TestTheLastProviderOfAClusterCanMove(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newSite(t)
+		s.start("old", "2.5", configs("abc")+`
+services: [{name: db, clusters: [{name: DEFAULT, checker: {type: NONE}}], instances: [{ip: 127.9.0.1, port: 9}, {ip: 127.9.0.2, port: 9, cluster: b}]}]`)
+		s.start("new", "2.5", "{}")
+		s.Expect(s.copyAll()).To(BeZero())
+
+		instance := api.Instance{Service: api.Service{Name: "db"}, IP: "127.9.0.1", Port: 9}.With("ephemeral", "false")
+		members.Ask(t.Context(), s.nodes["old"].HTTPOptions(), api.V1.Deregister(instance))
+		s.Eventually(func() snapshot.Items { return s.itemsOf(s.nodes["old"]) }, "1m", "1s").ShouldNot(HaveKey(providerKey))
+		before := s.values()
+
+		s.command.HealthyInstances = restore.Keep
+		s.Expect(s.copyAll()).To(BeZero(), s.out.String)
+		s.Expect(s.values()).To(Equal(before))
+		s.Expect(s.cutover().Answer).To(Equal(cutover.Yes), s.out.String)
+	})
 }
