@@ -32,6 +32,8 @@ type project struct {
 
 	file, dir string
 	variables map[string]string
+	// hasUnreadVariables is true for a file .env that exists, and could not be read.
+	hasUnreadVariables bool
 }
 
 type service struct {
@@ -40,7 +42,8 @@ type service struct {
 	Profiles    []string
 	Environment any
 	Entrypoint  any
-	NetworkMode string `json:"network_mode"`
+	NetworkMode string   `json:"network_mode"`
+	VolumesFrom []string `json:"volumes_from"`
 	EnvFiles    []struct {
 		Path     string
 		Required any
@@ -49,30 +52,107 @@ type service struct {
 	Volumes, Configs, Secrets []struct{ Type, Source, Target string }
 }
 
-// readCompose reads a file with its .env, and with the override file that Compose adds to a file of a usual name.
-func readCompose(path, text string) ([]*Node, error) {
-	dir, err := filepath.Abs(filepath.Dir(path))
+// newProject reads the file .env of a folder.
+func newProject(folder string) (*project, error) {
+	dir, err := filepath.Abs(folder)
 	if err != nil {
 		return nil, err
 	}
 
-	p := project{file: filepath.Base(path), dir: dir, variables: map[string]string{"PWD": dir}}
-	dotEnv, _ := readText(filepath.Join(dir, ".env"), spring.MaxFile) // without the file, its variables are unknown
-	maps.Copy(p.variables, parseVariables(dotEnv, p.variables))
+	p := &project{dir: dir, variables: map[string]string{"PWD": dir}}
+	dotEnv, err := readText(filepath.Join(dir, ".env"), spring.MaxFile)
+	values := parseVariables(dotEnv, p.variables)
+	maps.Copy(p.variables, values)
+	p.hasUnreadVariables = values == nil || (err != nil && !errors.Is(err, os.ErrNotExist))
+
+	return p, nil
+}
+
+// listedFiles returns the absolute paths in COMPOSE_FILE. The project can be from another system, so both usual separators count.
+func (p *project) listedFiles() (paths []string) {
+	separators := cmp.Or(p.variables["COMPOSE_PATH_SEPARATOR"], ";"+string(os.PathListSeparator))
+	for path := range strings.FieldsFuncSeq(p.variables["COMPOSE_FILE"], func(r rune) bool { return strings.ContainsRune(separators, r) }) {
+		if !filepath.IsAbs(path) {
+			path = filepath.Join(p.dir, path)
+		}
+		paths = append(paths, printable(path))
+	}
+	return paths
+}
+
+// readListed follows Compose, for which the paths in all files begin at the first file.
+func (p *project) readListed(paths []string) ([]*Node, error) {
+	var files []types.ConfigFile
+	for _, path := range paths {
+		text, err := readText(path, maxDefinition)
+		if err != nil {
+			return nil, fmt.Errorf("expected each file that COMPOSE_FILE in .env lists: %w", err)
+		}
+		files = append(files, types.ConfigFile{Filename: path, Content: []byte(text)})
+	}
+
+	p.dir = filepath.Dir(paths[0])
+	p.file = filepath.Base(paths[0])
+	return p.servers(strings.Join(paths, " or "), files)
+}
+
+// readDefaultCompose reads the files that Compose would take in a folder. It returns nothing if they have no server.
+func readDefaultCompose(dir string) ([]*Node, error) {
+	p, err := newProject(dir)
+	if err != nil {
+		return nil, err
+	}
+	if listed := p.listedFiles(); len(listed) > 0 {
+		return p.readListed(listed)
+	}
+
+	at := slices.IndexFunc(composeNames, func(name string) bool { return exists(dir, name) })
+	if at < 0 {
+		return nil, nil
+	}
+
+	path := filepath.Join(dir, composeNames[at])
+	text, err := readText(path, maxDefinition)
+	if err != nil || (!isCompose(text) && !firstFormat.MatchString(text)) {
+		return nil, err
+	}
+	return readCompose(path, text)
+}
+
+// readCompose reads a file with its .env. It adds the other files of COMPOSE_FILE, or the override file of a file with a usual name.
+func readCompose(path, text string) ([]*Node, error) {
+	p, err := newProject(filepath.Dir(path))
+	if err != nil {
+		return nil, err
+	}
+
+	p.file = filepath.Base(path)
+	if listed := p.listedFiles(); slices.Contains(listed, filepath.Join(p.dir, p.file)) {
+		return p.readListed(listed)
+	}
 
 	if !composeText.MatchString(text) && !strings.Contains(text, "services:") {
 		text = "services:\n " + strings.ReplaceAll(strings.TrimPrefix(text, "---"), "\n", "\n ")
 	}
 
-	files := []types.ConfigFile{{Filename: filepath.Join(dir, p.file), Content: []byte(text)}}
+	files := []types.ConfigFile{{Filename: filepath.Join(p.dir, p.file), Content: []byte(text)}}
 	for _, name := range composeNames {
-		override := filepath.Join(dir, strings.Replace(name, ".", ".override.", 1))
-		if more, err := readText(override, maxDefinition); err == nil && slices.Contains(composeNames, p.file) {
-			files = append(files, types.ConfigFile{Filename: override, Content: []byte(more)})
-			break
+		override := filepath.Join(p.dir, strings.Replace(name, ".", ".override.", 1))
+		if !exists(override) || !slices.Contains(composeNames, p.file) {
+			continue
 		}
-	}
 
+		more, err := readText(override, maxDefinition)
+		if err != nil {
+			return nil, err
+		}
+		return p.servers(path, append(files, types.ConfigFile{Filename: override, Content: []byte(more)}))
+	}
+	return p.servers(path, files)
+}
+
+// servers loads some files, which path names in an error.
+func (p *project) servers(path string, files []types.ConfigFile) ([]*Node, error) {
 	if err := p.load(files); err != nil {
 		return nil, syntaxError(path, "a Compose file", "docker compose config explains it", err)
 	}
@@ -198,7 +278,12 @@ func (p *project) relative(path string) string {
 func (p *project) container(name string) *Node {
 	s := p.Services[name]
 	n := newContainer(name, s.Image)
+	n.KeepsFilesAtStop = true
+	if p.hasUnreadVariables {
+		n.moreVariables = append(n.moreVariables, "the file .env")
+	}
 	if s.Build != nil {
+		n.UnknownVolumes = "the volumes that the image declares"
 		p.readDockerfile(n, *s.Build)
 	}
 
@@ -206,16 +291,25 @@ func (p *project) container(name string) *Node {
 		text, err := readText(file.Path, spring.MaxFile)
 		values := parseVariables(text, p.variables)
 		n.addVariables(p.relative(file.Path), values)
+		n.hostFiles = append(n.hostFiles, file.Path)
 
 		isLeftOut := errors.Is(err, os.ErrNotExist) && textOf(file.Required) == "false"
 		if (err != nil || values == nil) && !isLeftOut {
+			n.hasUnreadEnvironment = true
 			n.moreVariables = append(n.moreVariables, "the file "+p.relative(file.Path))
 		}
 	}
 
 	n.addVariables(p.file, p.valuesOf(s.Environment))
 	n.runCommand(textOf(s.Entrypoint)) // the script ignores its arguments, so "command" alone has no effect
-	n.mount(p.volumes(s))
+
+	var shared []volume
+	for _, from := range s.VolumesFrom {
+		other, _, _ := strings.Cut(from, ":")
+		shared = append(shared, p.volumes(service{Volumes: p.Services[other].Volumes})...)
+		n.UnknownVolumes = "the volumes of " + printable(from) // its image can declare more
+	}
+	n.mount(append(shared, p.volumes(s)...))
 
 	published := Exposure{Name: "the service " + name, Ports: map[int][]int{}}
 	for _, port := range s.Ports {

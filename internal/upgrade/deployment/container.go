@@ -24,6 +24,7 @@ func newContainer(name, image string) *Node {
 	n.Image = image
 	n.IsContainer = true
 	n.LosesData = true
+	n.LosesRaftData = true
 	return n
 }
 
@@ -131,6 +132,13 @@ func (n *Node) mount(volumes []volume) {
 		}
 		if has("data/derby-data") {
 			n.LosesData = !v.isLasting
+			n.KeepsFilesAtStop = v.isLasting
+		}
+		if has("data/protocol") {
+			n.LosesRaftData = !v.isLasting
+		}
+		if isUnknown(v.target) {
+			n.UnknownVolumes = v.source
 		}
 	}
 }
@@ -154,6 +162,8 @@ func (n *Node) copyFiles(v volume) {
 }
 
 func (n *Node) addHostFile(name, hostPath, source string) {
+	n.hostFiles = append(n.hostFiles, hostPath)
+
 	// Docker makes an empty folder for a missing file, and the old images start with that.
 	if info, err := os.Stat(hostPath); err == nil && info.IsDir() && name == upgrade.CustomProperties {
 		return
@@ -208,7 +218,7 @@ func (n *Node) Complete(image, running *Node) (usesRunning bool) {
 
 	for name, v := range running.Variables {
 		own, isSet := n.Variables[name]
-		if isUnknown(own.Text) || (!isSet && len(n.moreVariables) > 0) {
+		if isUnknown(own.Text) || (!isSet && n.hasUnreadEnvironment) {
 			n.Variables[name] = v
 			_, isSetting := upgrade.FindSetting(name)
 			usesRunning = usesRunning || isSetting

@@ -90,6 +90,18 @@ func TestFacts(t *testing.T) {
 			files: compose("extends: {file: b.yml, service: b}", "b.yml", "services: {b: {"+single+"}}", "compose.override.yaml", "services: {a: {environment: {NACOS_AUTH_ENABLE: true}}}"),
 			old:   "standalone, embedded, on",
 		},
+		"COMPOSE_FILE": {
+			files: compose(single, ".env", "COMPOSE_FILE=compose.yaml;b.yml", "b.yml", "services: {a: {environment: {NACOS_AUTH_ENABLE: true}}}"),
+			old:   "standalone, embedded, on",
+		},
+		"wrong .env": {
+			files: compose(single, ".env", "A='b"),
+			old:   "standalone, [the file .env]",
+		},
+		"own location": {
+			files: compose("environment: [MODE=standalone, JAVA_OPT=-Dspring.config.location=/etc/a.properties]"),
+			old:   "standalone, [the effect of spring.config.location], [the effect",
+		},
 		"missing variables": {
 			files: compose(single + "env_file: e"),
 			old:   "standalone, [the file e], [the file e]",
@@ -169,6 +181,9 @@ func TestWhatIsRefused(t *testing.T) {
 	service := compose("")[1]
 	for message, files := range map[string][]string{
 		"name one of a.yml, b.yml": {"a.yml", service, "b.yml", service},
+		"compose.yaml:":            compose("ports: [", "dev/compose.yaml", service),
+		"prod.yml:":                {"prod.yml", "services:\n a:\n  image: nacos-server\n  ports: [", "dev.yml", service},
+		"COMPOSE_FILE":             compose("", ".env", "COMPOSE_FILE=missing.yml"),
 		"helm template":            {"Chart.yaml", ""},
 		"docker compose config":    compose("environment: hunter2, ports: ["),
 		"expected the file":        {"compose.yaml", "include: [missing.yaml]\n" + service},
@@ -212,5 +227,47 @@ func TestAnAssignmentKeepsItsValue(t *testing.T) {
 		line := pick("", "BARE\n") + pick("", "export ") + "NAME=" + quote + text + quote + pick("", " # a 'comment'")
 
 		NewWithT(t).Expect(parseVariables(line, nil)).To(HaveKeyWithValue("NAME", text), line)
+	}
+}
+
+func TestAPasswordWithADollarSignIsNotNamed(t *testing.T) {
+	for _, password := range []string{"a$HUNTER2", "$HUNTER2", "a$hunter2!"} {
+		line := "NACOS_AUTH_TOKEN=" + password
+		for _, files := range [][]string{compose("environment: ['" + line + "']"), {"a.env", line}} {
+			g := NewWithT(t)
+			nodes, err := Read(folder(t, files...))
+			g.Expect(err).To(Succeed())
+			g.Expect(nodes[0].At("2.5.1").Variable("NACOS_AUTH_TOKEN").Doubt).To(Equal("a variable of your shell"))
+		}
+	}
+}
+
+func TestFilesThatNoContainerGetsAreListed(t *testing.T) {
+	g := NewWithT(t)
+	nodes, err := Read(folder(t, compose("env_file: a.env, volumes: ['./a.properties:/home/nacos/conf/application.properties']",
+		MainFile, login, "a.properties", login, "a.env", "MODE=standalone", "b.env", "MODE=cluster")...))
+
+	g.Expect(err).To(Succeed())
+	g.Expect(nodes[0].At("2.5.1").UnusedFiles()).To(ConsistOf("./b.env", "./"+MainFile))
+}
+
+func TestALooseFileMayHaveLiteralLines(t *testing.T) {
+	g := NewWithT(t)
+	dir := folder(t, "a.env", "# comment\n\nMYSQL_SERVICE_PASSWORD=\"ab\nMODE=standalone")
+
+	for _, path := range []string{dir, filepath.Join(dir, "a.env")} {
+		nodes, err := Read(path)
+		g.Expect(err).To(Succeed())
+		g.Expect(nodes[0].Variables["MYSQL_SERVICE_PASSWORD"].Text).To(Equal(`"ab`))
+		g.Expect(nodes[0].At("2.5.1").Facts.Mode.Value).To(Equal(Standalone))
+	}
+}
+
+func TestOnlyAVariableOfImagesMakesAFolderAContainer(t *testing.T) {
+	for line, isContainer := range map[string]bool{
+		"JAVA_OPT=-Xmx2g": false, "SPRING_DATASOURCE_PLATFORM=mysql": false, "MYSQL_SERVICE_USER=a": false, "MODE=standalone": true,
+	} {
+		node, err := ReadFolder(folder(t, MainFile, "db.user=${MYSQL_SERVICE_USER}", "a.env", line))
+		NewWithT(t).Expect(node, err).To(HaveField("IsContainer", isContainer), line)
 	}
 }

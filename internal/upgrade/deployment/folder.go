@@ -54,12 +54,28 @@ func ReadFolder(dir string) (*Node, error) {
 
 	n.addAlternatives(environments)
 	n.readTraces(dir)
-	if len(environments) > 0 && !isDistribution(dir) {
+	if len(environments) > 0 && !isDistribution(dir) && n.needsImage() {
 		n.becomeContainer()
 	} else {
 		n.readStartScripts(dir)
 	}
 	return n, nil
+}
+
+// needsImage reports whether the node lacks properties, or has a variable that neither startup.sh nor Spring would read.
+func (n *Node) needsImage() bool {
+	s := n.At(upgrade.UsualVersion)
+	read := []string{"JAVA_OPT", "JAVA_OPT_EXT"}
+	for _, property := range s.AllNames() {
+		read = append(read, s.Value(property).Variables...)
+	}
+
+	for name := range n.Variables {
+		if _, isKnown := upgrade.FindSetting(name); isKnown && !slices.Contains(read, name) {
+			return true
+		}
+	}
+	return len(n.files[MainFile].properties) == 0
 }
 
 // becomeContainer is for a folder with files of variables.

@@ -233,9 +233,9 @@ func (o object) hasAddress() bool {
 
 // exposures returns the ports of the Services that select the pod, and the ports on its host.
 func (p pod) exposures(c podContainer) (all []Exposure) {
-	add := func(name string, inner, outer int) {
+	add := func(kind, name string, inner, outer int) {
 		if len(all) == 0 || all[len(all)-1].Name != name {
-			all = append(all, Exposure{Name: name, Ports: map[int][]int{}})
+			all = append(all, Exposure{Name: name, Kind: kind, Ports: map[int][]int{}})
 		}
 		ports := all[len(all)-1].Ports
 		ports[inner] = append(ports[inner], outer)
@@ -248,18 +248,18 @@ func (p pod) exposures(c podContainer) (all []Exposure) {
 		}
 
 		for _, port := range o.Spec.Ports {
-			add("the Service "+o.Metadata.Name, c.portNumber(cmp.Or(port.TargetPort, port.Port)), numberOf(port.Port))
+			add(cmp.Or(o.Spec.Type, "ClusterIP"), "the Service "+o.Metadata.Name, c.portNumber(cmp.Or(port.TargetPort, port.Port)), numberOf(port.Port))
 		}
 		for _, port := range o.Spec.Ports {
 			if o.Spec.Type == "NodePort" && port.NodePort != "" {
-				add("the NodePort of "+o.Metadata.Name, c.portNumber(cmp.Or(port.TargetPort, port.Port)), numberOf(port.NodePort))
+				add("host", "the NodePort of "+o.Metadata.Name, c.portNumber(cmp.Or(port.TargetPort, port.Port)), numberOf(port.NodePort))
 			}
 		}
 	}
 
 	for _, port := range c.Ports {
 		if port.HostPort != "" && !p.spec.HostNetwork {
-			add("the hostPort of "+c.Name, numberOf(port.ContainerPort), numberOf(port.HostPort))
+			add("host", "the hostPort of "+c.Name, numberOf(port.ContainerPort), numberOf(port.HostPort))
 		}
 	}
 	return all

@@ -36,8 +36,12 @@ type Node struct {
 
 	// Exposures are the ways in which others reach the ports of a container.
 	Exposures []Exposure
-	// LosesData is true for a container without a lasting volume for its data.
-	LosesData bool
+	// LosesData and LosesRaftData are true for a container without a lasting volume for the files of Derby, and of Raft.
+	LosesData, LosesRaftData bool
+	// KeepsFilesAtStop is true if the data can be copied out of the stopped container.
+	KeepsFilesAtStop bool
+	// UnknownVolumes names the volumes that may have the data, or is empty.
+	UnknownVolumes string
 	// Folders says where this machine has the folders data, logs and plugins of the server.
 	Folders map[string]string
 	// OtherFiles may have settings, and were not read.
@@ -49,6 +53,12 @@ type Node struct {
 	hasPeerFinder bool
 	// moreVariables names the sources of further variables that could not be read.
 	moreVariables []string
+	// hasUnreadEnvironment is true if a running container would show some of these variables.
+	hasUnreadEnvironment bool
+	// ignoresUnread is true for the result of AsRead.
+	ignoresUnread bool
+	// hostFiles are the paths on this machine from which the node has settings.
+	hostFiles []string
 
 	// corrections override the files, and removed has the canonical names that no longer count.
 	corrections []layer
@@ -65,6 +75,8 @@ type Variable struct {
 // Exposure is the published ports of a container, or the ports of a Service.
 type Exposure struct {
 	Name string
+	// Kind is the same for the exposures that the same clients can reach.
+	Kind string
 	// Ports has the outer ports for each port of the container. An outer port of 0 is random, or not known.
 	Ports map[int][]int
 }
@@ -132,6 +144,14 @@ func (n *Node) Without(name string) *Node {
 	changed := *n
 	changed.removed = map[string]bool{spring.Canonical(name): true}
 	maps.Copy(changed.removed, n.removed)
+	return &changed
+}
+
+// AsRead returns a copy of the node whose unread sources count as empty.
+func (n *Node) AsRead() *Node {
+	changed := *n
+	changed.moreVariables = nil
+	changed.ignoresUnread = true
 	return &changed
 }
 

@@ -143,6 +143,7 @@ func (p pod) addVariables(n *Node, c podContainer) {
 		found := p.objects.find(from.ConfigMap, from.Secret)
 		if found.data == nil {
 			n.moreVariables = append(n.moreVariables, found.source)
+			n.hasUnreadEnvironment = true
 			addMissing(n.Variables, p.running)
 		}
 

@@ -36,6 +36,7 @@ func Read(path string) ([]*Node, error) {
 		nodes, err = readDefinitions(path)
 	}
 	if len(nodes) > 0 {
+		nodes[0].OtherFiles = append(nodes[0].OtherFiles, unusedFiles(path, nodes)...)
 		return nodes, nil
 	}
 
@@ -48,6 +49,20 @@ func Read(path string) ([]*Node, error) {
 		return nil, err
 	}
 	return nil, folderErr
+}
+
+// unusedFiles returns the properties and variables of Nacos in a folder that no container gets. Their paths begin with a dot, which
+// tells them from the files inside a container.
+func unusedFiles(dir string, nodes []*Node) (names []string) {
+	for _, name := range findSettingsFiles(os.DirFS(dir), ".") {
+		path, _ := filepath.Abs(filepath.Join(dir, name)) // after an error, the file counts as unused
+		isUsed := name == ".env" || slices.ContainsFunc(nodes, func(n *Node) bool { return slices.Contains(n.hostFiles, path) })
+		hasSettings := serverFile.MatchString(name) || filepath.Ext(name) == ".properties" || readLooseVariables(path) != nil
+		if hasSettings && !isUsed {
+			names = append(names, "./"+name)
+		}
+	}
+	return names
 }
 
 func exists(parts ...string) bool {
@@ -101,10 +116,10 @@ func readFile(path string) (nodes []*Node, err error) {
 		nodes, err = readCompose(path, text)
 	case manifestText.MatchString(text):
 		nodes, err = readManifest(path, text)
-	case len(text) <= spring.MaxFile && filepath.Ext(path) != ".properties" && hasImageVariables(parseVariables(text, nil)):
+	case len(text) <= spring.MaxFile && filepath.Ext(path) != ".properties" && hasImageVariables(parseLooseVariables(text)):
 		n := NewNode()
 		n.IsContainer = true
-		n.addVariables(filepath.Base(path), parseVariables(text, nil))
+		n.addVariables(filepath.Base(path), parseLooseVariables(text))
 		return []*Node{n}, nil
 	default:
 		return nil, wrongFile
@@ -120,10 +135,8 @@ const renderAdvice = "for a chart or an operator, name the output of helm templa
 
 // readDefinitions takes the Compose file that Compose would take, or else the only deployment in the folder.
 func readDefinitions(dir string) ([]*Node, error) {
-	if at := slices.IndexFunc(composeNames, func(name string) bool { return exists(dir, name) }); at >= 0 {
-		if nodes, err := readFile(filepath.Join(dir, composeNames[at])); err == nil {
-			return nodes, nil
-		}
+	if nodes, err := readDefaultCompose(dir); err != nil || len(nodes) > 0 {
+		return nodes, err
 	}
 	if exists(dir, "Chart.yaml") {
 		return nil, fmt.Errorf("expected a manifest in %s, found a chart: name the output of helm template", dir)
@@ -149,6 +162,9 @@ func readDefinitions(dir string) ([]*Node, error) {
 			parsed, err = parseObjects(path, text)
 		}
 
+		if err != nil && firstFormat.MatchString(text) { // this file may be the deployment that the user means
+			return nil, err
+		}
 		if failure == nil && strings.Contains(text, "nacos") {
 			failure = err
 		}

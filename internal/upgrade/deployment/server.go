@@ -54,6 +54,12 @@ func (n *Node) At(version string) *Server {
 	s.layers = slices.Concat(overrides, mainFiles)
 	s.layers = slices.Concat(overrides, s.imports(), s.profiles(), mainFiles)
 
+	if n.ignoresUnread {
+		for i := range s.layers {
+			s.layers[i].doubt = ""
+		}
+	}
+
 	s.Facts = s.findFacts()
 	return s
 }
@@ -162,6 +168,15 @@ func (s *Server) profiles() (layers []layer) {
 func (s *Server) imports() (layers []layer) {
 	for _, name := range []string{"spring.config.import", "spring.config.activate.on-profile"} {
 		if s.Value(name).IsSet() {
+			layers = append(layers, layer{origin: FromFile, doubt: "the effect of " + name})
+		}
+	}
+
+	// Spring reads these properties before any file. A whole command line has them from the start script.
+	for _, name := range []string{"spring.config.location", "spring.config.additional-location", "spring.config.name"} {
+		v := s.Value(name)
+		isOfScript := s.Node.HasAllArguments && v.Origin == FromArgument
+		if v.Origin > FromFile && !isOfScript {
 			layers = append(layers, layer{origin: FromFile, doubt: "the effect of " + name})
 		}
 	}

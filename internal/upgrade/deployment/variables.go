@@ -33,7 +33,10 @@ func orUnknown(lookup template.Mapping, text string, patterns ...*regexp.Regexp)
 		if value, isSet := lookup(name); isSet || hasOtherValue[name] {
 			return value, isSet
 		}
-		if name != strings.ToUpper(name) && !strings.Contains(text, "${"+name) { // perhaps the end of a password with a dollar sign
+
+		// Any other name can be a part of a password with a dollar sign.
+		_, isSetting := upgrade.FindSetting(name)
+		if !strings.Contains(text, "${"+name) && (!isSetting || name != strings.ToUpper(name)) {
 			return unknown("a variable of your shell"), true
 		}
 		return unknownVariable(name), true
@@ -67,6 +70,31 @@ func parseVariables(text string, project map[string]string) map[string]string {
 	return values
 }
 
+var literalLine = regexp.MustCompile(`^(?:export\s+)?([\w.-]+)=(.*)$`)
+
+// parseLooseVariables is for a file whose reader is not known. docker run --env-file takes literally the lines that Compose refuses.
+func parseLooseVariables(text string) map[string]string {
+	if values := parseVariables(text, nil); values != nil {
+		return values
+	}
+
+	values := map[string]string{}
+	for line := range strings.Lines(text) {
+		parsed := parseVariables(line, values)
+		literal := literalLine.FindStringSubmatch(strings.TrimSpace(line))
+
+		switch {
+		case parsed != nil:
+			maps.Copy(values, parsed)
+		case literal != nil:
+			values[literal[1]] = literal[2]
+		default:
+			return nil
+		}
+	}
+	return values
+}
+
 func hasImageVariables(values map[string]string) bool {
 	return slices.ContainsFunc(slices.Collect(maps.Keys(values)), func(name string) bool {
 		_, isKnown := upgrade.FindSetting(name)
@@ -81,7 +109,7 @@ func readLooseVariables(path string) map[string]string {
 	}
 
 	text, _ := readText(path, spring.MaxFile) // the file is then listed as not read
-	if values := parseVariables(text, nil); hasImageVariables(values) {
+	if values := parseLooseVariables(text); hasImageVariables(values) {
 		return values
 	}
 	return nil

@@ -78,7 +78,7 @@ func missingPlatform(u transition, _ []string) (truth, string) {
 	switch storage := u.after.Facts.Storage; {
 	case storage.Value != deployment.Unnamed:
 		return no, ""
-	case storage.DependsOn != "":
+	case storage.DependsOn != "" && !u.isRecheck:
 		return maybe, evidence + "; that depends on " + storage.DependsOn
 	case u.before.Facts.Storage.Value == deployment.Unnamed:
 		return maybe, evidence + holdsForOldVersion
@@ -104,12 +104,17 @@ func changedFacts(u transition, _ []string) (truth, string) {
 	var changes []string
 	for i, old := range u.before.Facts.All() {
 		next := left.Facts.All()[i]
+
+		// The members can come from a file that only the started container has.
+		if u.isRecheck && next.Value == "" && next.Name != "members" {
+			next.Value = "unknown without " + next.DependsOn
+		}
 		if old.Value == next.Value || slices.Contains([]string{"", deployment.Unnamed}, old.Value) || next.Value == "" {
 			continue
 		}
 
 		// A new login harms only the clients without an account.
-		isCertain := old.DependsOn+next.DependsOn == "" && next.Value != deployment.On
+		isCertain := (u.isRecheck || old.DependsOn+next.DependsOn == "") && next.Value != deployment.On
 		worst = max(worst, maybe, truthOf(isCertain))
 		changes = append(changes, fmt.Sprintf("%s: %s in %s, and %s in %s", old.Name, old.Value, u.from, next.Value, u.to))
 	}
@@ -120,8 +125,29 @@ func changedFacts(u transition, _ []string) (truth, string) {
 	return worst, ListItems(changes)
 }
 
-func dataWithoutVolume(u transition, _ []string) (truth, string) {
-	return truthOf(u.Home != nil && u.before.Node.LosesData), "no lasting volume has /home/nacos/data"
+// dataWithoutVolume takes the case: Derby's files are lost at the "removal" of the container or at its "stop", or only those of "Raft".
+func dataWithoutVolume(u transition, names []string) (truth, string) {
+	if u.Home == nil {
+		return no, ""
+	}
+
+	n := u.before.Node
+	isLost := truthOf(map[string]bool{
+		"removal": n.LosesData && n.KeepsFilesAtStop,
+		"stop":    n.LosesData && !n.KeepsFilesAtStop,
+		"Raft":    n.LosesRaftData && (!n.LosesData || u.embedded() == no),
+	}[names[0]])
+
+	doubt := n.UnknownVolumes
+	if u.before.Value("nacos.home").IsSet() || u.before.Variable("BASE_DIR").IsSet() {
+		doubt = "your own folder for the server"
+	}
+
+	const evidence = "no lasting volume has /home/nacos/data"
+	if doubt != "" {
+		return min(isLost, maybe), evidence + "; that depends on " + doubt
+	}
+	return isLost, evidence
 }
 
 // include adds the findings of the plan for another server of the home. That plan has other stops if the servers differ in their mode.

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -9,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/deployment"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/reports/finding"
 )
 
 func withFiles(t *testing.T, files ...string) Deployment {
@@ -16,6 +18,8 @@ func withFiles(t *testing.T, files ...string) Deployment {
 	NewWithT(t).Expect(err).To(Succeed())
 	return Deployment{Home: home}
 }
+
+const dataVolume = "volumes: ['data:/home/nacos/data']"
 
 // withServices takes the fields of each service.
 func withServices(t *testing.T, services ...string) Deployment {
@@ -39,13 +43,13 @@ func TestAClusterNeedsItsPlatform(t *testing.T) {
 }
 
 func TestAChangedFactNeedsNoRule(t *testing.T) {
-	d := withServices(t, "environment: [MODE=standalone, SPRING_SQL_INIT_PLATFORM=mysql]")
+	d := withServices(t, "environment: [MODE=standalone, SPRING_SQL_INIT_PLATFORM=mysql], "+dataVolume)
 	expectPlan(t, d, "2.1.2", "2.2.3", "deployment-change", "storage: embedded in 2.1.2, and mysql in 2.2.3")
 	expectPlan(t, d, "2.2.3", "2.3.0", "", "!another mode")
 }
 
 func TestASingleServerIsKnownFromItsVariableOrItsSnapshot(t *testing.T) {
-	expectPlan(t, withServices(t, "environment: [MODE=standalone]"), "2.0.3", "2.2.3", "derby", "!assumes one", "starts empty")
+	expectPlan(t, withServices(t, "environment: [MODE=standalone]"), "2.0.3", "2.2.3", "data-volume derby", "!assumes one", "starts empty")
 	expectPlan(t, withServices(t, "environment: [MODE=standalone], volumes: ['data:/home/nacos/data']"), "2.1.2", "2.2.3", "", "!starts empty")
 
 	data := &snapshot.Snapshot{Seed: seed.Seed{Snapshot: &seed.Snapshot{Mode: deployment.Standalone}}}
@@ -66,7 +70,7 @@ func TestPublishedPorts(t *testing.T) {
 		"": fine, "'80:8848', '1080:9848'": fine, "'8848:8848', '9848-9849:9848-9849'": fine, "'$A:8848', '$B:9848'": fine,
 		"'8848:8848'": "and not 9848", "'80:8848', '9848:9848'": "must be 1080",
 	} {
-		expectPlan(t, withServices(t, "environment: [MODE=standalone], ports: ["+ports+"]"), "1.4.8", "2.0.4", "", phrase)
+		expectPlan(t, withServices(t, "environment: [MODE=standalone], ports: ["+ports+"], "+dataVolume), "1.4.8", "2.0.4", "", phrase)
 	}
 
 	const manifest = "kind: Pod\nmetadata: {labels: {a: b}}\nspec: {containers: [{image: nacos-server}]}\n---\n" +
@@ -74,6 +78,11 @@ func TestPublishedPorts(t *testing.T) {
 	for fields, phrase := range map[string]string{"selector: {a: b}": "and not 9848", "selector: {a: c}": fine, "selector: {a: b}, clusterIP: None": fine} {
 		expectPlan(t, withFiles(t, "a.yaml", manifest+fields+"}"), "2.4.3", "2.5.1", "", phrase)
 	}
+
+	const second = "selector: {a: b}}\n---\nkind: Service\nmetadata: {name: b}\nspec: {ports: [{port: 8848}, {port: 9848}], selector: {a: b}}"
+	expectPlan(t, withFiles(t, "a.yaml", manifest+second), "2.4.3", "2.5.1", "", fine)
+	expectPlan(t, withFiles(t, "a.yaml", manifest+"type: LoadBalancer, "+second), "2.4.3", "2.5.1", "", "and not 9848")
+
 	expectPlan(t, withFiles(t, "a.yaml", manifest+"}"), "2.5.1", "3.0.3", "image-variables setting-refused token-secret server-identity",
 		"NACOS_CONSOLE_PORT in the Service nacos-console")
 }
@@ -107,5 +116,49 @@ func TestADumpMustBeWhole(t *testing.T) {
 		schema, err := read(whole)
 		g.Expect(schema, err).To(HaveLen(2))
 		g.Expect(transition{Deployment: Deployment{Schema: schema}}.definition("users.id")).To(Equal("id int"))
+	}
+}
+
+func TestDataWithoutAVolume(t *testing.T) {
+	const single, onMySQL = "environment: [MODE=standalone], ", "environment: [MODE=standalone, SPRING_DATASOURCE_PLATFORM=mysql], "
+	const ofRaft = "a new container lacks them"
+	expect := func(d Deployment, problems string, phrases ...string) {
+		t.Helper()
+		expectPlan(t, d, "2.4.3", "2.5.1", problems, phrases...)
+	}
+
+	expect(withServices(t, single), "data-volume", "a runbook solve these", "!"+ofRaft)
+	expect(withServices(t, single+"volumes_from: [n1]", single+dataVolume), "", "!inside the container")
+	expect(withServices(t, single+"volumes_from: ['container:a']"), "", "depends on the volumes of container:a")
+	expect(withServices(t, single+"volumes: ['data:/home/nacos/data/derby-data']"), "", ofRaft)
+	expect(withServices(t, onMySQL), "", ofRaft)
+	expect(withServices(t, onMySQL+dataVolume), "", "!"+ofRaft)
+
+	const pod = "kind: Pod\nspec: {containers: [{image: nacos-server, env: [{name: MODE, value: standalone}]}]}"
+	expect(withFiles(t, "a.yaml", pod), "data-volume", "Solve the problems before")
+}
+
+func TestTheFirstScreenHasWhatMatters(t *testing.T) {
+	g := NewWithT(t)
+	p := NewPlan(withServices(t, "env_file: missing"), mustParse(t, "1.4.8"), mustParse(t, "3.2.2"))
+	p.Findings = nil
+	p.Changes = []Entry{{ID: "a-change"}}
+	p.Defects = []Entry{{ID: "a-defect"}}
+
+	for i := range 30 {
+		id := fmt.Sprint("finding-", i)
+		p.Unresolved = append(p.Unresolved, "the Secret with a long name, for the storage")
+		p.Findings = append(p.Findings, Finding{Finding: finding.Finding{ID: id, Title: id + strings.Repeat(" word", 40)}})
+
+		for j := range p.Findings {
+			p.Findings[j].Level = finding.Note
+		}
+		g.Expect(strings.Count(p.ShortText(), "\n")).To(BeNumerically("<=", screenLines), p.ShortText())
+
+		for j := range p.Findings {
+			p.Findings[j].Level = finding.Problem
+		}
+		screen := strings.Join(strings.Split(p.Text(), "\n")[:screenLines], " ")
+		g.Expect(screen).To(MatchRegexp(`Problems: .*Not resolved(.*finding-){%d}.*a-change.*a-defect`, i+1))
 	}
 }

@@ -120,11 +120,20 @@ func unpublishedPorts(u transition, names []string) (truth, string) {
 		inner = portOr(u.property("nacos.console.port").text, 8080)
 	}
 
+	// One complete Service is enough. Another Service of its kind may be only for the console.
+	isServed := map[string]bool{}
+	for _, e := range u.after.Node.Exposures {
+		for _, outer := range e.Ports[inner] {
+			isServed[e.Kind] = isServed[e.Kind] || !isComputed || slices.Contains(e.Ports[main], outer-offset)
+		}
+	}
+
 	var gaps []string
 	for _, e := range u.after.Node.Exposures {
 		published := e.Ports[inner]
 		for _, outer := range e.Ports[main] {
 			switch {
+			case isServed[e.Kind]:
 			case len(published) == 0 && e.Ports[0] == nil:
 				gaps = append(gaps, fmt.Sprintf("%s publishes port %d, and not %d", e.Name, main, inner))
 			case !isComputed || outer == 0 || len(published) == 0 || slices.Contains(published, 0):

@@ -29,6 +29,8 @@ var probes = map[string]probe{
 	"conflicting tenants": inConfigs(maybe, conflictingTenants), "tenant public": inConfigs(no, configsWith(hasTenantPublic)),
 	"tags in the default namespace": inConfigs(no, configsWith(hasTagsInDefaultNamespace)), "differing in case": inConfigs(no, differingInCase),
 
+	"lost variables": lostVariables,
+
 	"foreign plugins": foreignPlugins, "other database": otherDatabase, "login system": loginSystem,
 
 	"leader reads": leaderReads, "RocksDB tables": rocksDBTables,

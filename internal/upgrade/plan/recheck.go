@@ -2,6 +2,7 @@ package plan
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/deployment"
 )
@@ -9,7 +10,7 @@ import (
 // settingsProbes need nothing but the settings of a server.
 var settingsProbes = []string{
 	settingsProbe, "missing property", "missing secret", "missing variables", "missing platform", "changed facts",
-	"property is on", "property is off",
+	"property is on", "property is off", "lost variables",
 }
 
 // problemsOf returns the problems that some probes find in a step.
@@ -30,14 +31,31 @@ func SettingsProblems(home *Home, from, to Release) []Finding {
 	return Deployment{Home: home}.firstSteps(from, to)[0].problemsOf(settingsProbes...)
 }
 
-// RecheckSettings returns the problems that remain when a node is about to replace a running node. It assumes no further correction.
+// RecheckSettings returns the problems that remain when a node is about to replace a running node. It assumes no further correction,
+// also not in a source that could not be read.
 func RecheckSettings(running, next *deployment.Node, from, to Release) []Finding {
 	u := Deployment{Home: &Home{}}.firstSteps(from, to)[0]
-	u.before = running.At(from.inTable())
-	u.after = next.At(to.inTable())
+	u.before = running.AsRead().At(from.inTable())
+	u.after = next.AsRead().At(to.inTable())
 	u.isRecheck = true
 
-	return u.problemsOf(settingsProbes...)
+	problems := u.problemsOf(settingsProbes...)
+	if unread := next.At(to.inTable()).Unread(); len(unread) > 0 {
+		for i := range problems {
+			problems[i].Evidence += "; not examined: " + strings.Join(unread, ", ")
+		}
+	}
+	return problems
+}
+
+// lostVariables shows no value, which can be a secret.
+func lostVariables(u transition, _ []string) (truth, string) {
+	if !u.isRecheck {
+		return no, ""
+	}
+
+	names := u.after.LostVariables(u.before)
+	return truthOf(len(names) > 0), "only the running node has " + strings.Join(names, ", ")
 }
 
 // RecheckSchema returns the problems that remain after the statements of a step, and the statements that solve them.

@@ -273,13 +273,25 @@ rules:
     title: The new image exits without the variables for the token secret and the server identity, also if authentication is off.
     next: Set them, the same on every node. The images of Nacos 3 demand them even if mounted properties have the values.
     source: docker-startup.sh of the images since 3.0.0
-  - id: data-volume
+  - &data-volume
+    id: data-volume
+    runbook: true
     if: [first step, single server, embedded storage]
     probe: data without a volume
-    level: note
+    names: [removal]
     title: All data is inside the container, so a new container starts empty.
     next: Save it with nacos-tck snapshot --contents, and mount a volume. The runbook for Compose carries the data over.
     source: the definition of the container
+  - <<: *data-volume
+    runbook: false
+    names: [stop]
+    next: Save it with nacos-tck snapshot --contents, and restore it to a new server with a volume.
+  - <<: *data-volume
+    runbook: false
+    if: [first step, single server]
+    names: [Raft]
+    level: note
+    title: Persistent instances, service settings and switches are inside the container, so a new container lacks them.
 
   # The five facts
   - id: deployment-change
@@ -287,6 +299,11 @@ rules:
     title: With your settings, the new version has another mode, storage, authentication, port or list of members.
     next: Set what you want explicitly, under the names that the new version reads.
     source: the settings that each version uses
+  - id: lost-variable
+    probe: lost variables
+    title: The new node lacks a variable from which the running node has its database, its login or an address.
+    next: Set the variable where the new node starts, or write its value into the new properties.
+    source: the environment of the running node
 
   # Storage
   - id: missing-platform

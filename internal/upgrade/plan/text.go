@@ -23,9 +23,53 @@ func (p *Plan) heading() string {
 		writeItems(&b, "now", describeFacts(*facts))
 	}
 	if len(p.Unresolved) > 0 {
-		writeItems(&b, "unknown", "Not resolved: "+strings.Join(p.Unresolved, "; ")+".")
+		writeItems(&b, "unknown", "Not resolved: "+plaintext.List(p.Unresolved, "; ", p.unresolvedInHeading())+".")
 	}
 	return b.String()
+}
+
+// unresolvedInHeading returns how many sources fit four lines.
+func (p *Plan) unresolvedInHeading() int {
+	count := len(p.Unresolved)
+	for count > 1 && len(strings.Join(p.Unresolved[:count], "; ")) > 3*lineLength {
+		count--
+	}
+	return count
+}
+
+// firstScreen has the heading, a list of the problems, and the lines of the catalogue.
+func (p *Plan) firstScreen() string {
+	var catalogue strings.Builder
+	p.writeCatalogue(&catalogue)
+
+	heading := p.heading()
+	room := screenLines - strings.Count(heading+catalogue.String(), "\n")
+	return heading + p.listProblems(room) + catalogue.String()
+}
+
+// listProblems cuts the titles if they need more than some lines. If that is not enough, the last problems get only their ids.
+func (p *Plan) listProblems(lines int) string {
+	render := func(items []string) string {
+		var b strings.Builder
+		writeItems(&b, "to solve", items...)
+		return b.String()
+	}
+
+	var titles, cutTitles, ids []string
+	for _, f := range p.Problems() {
+		titles = append(titles, f.Title)
+		cutTitles = append(cutTitles, plaintext.Cut(f.Title, lineLength))
+		ids = append(ids, f.ID)
+	}
+
+	text := render(titles)
+	for shown := len(ids); shown >= 0 && strings.Count(text, "\n") > lines; shown-- {
+		text = render(cutTitles[:shown])
+		if shown < len(ids) {
+			text += render([]string{"Also: " + strings.Join(ids[shown:], ", ")})
+		}
+	}
+	return text
 }
 
 func describeFacts(facts deployment.Facts) string {
@@ -43,7 +87,7 @@ func describeFacts(facts deployment.Facts) string {
 
 // ShortText returns one screen for a plan without problems: the notes, and what was not examined.
 func (p *Plan) ShortText() (text string) {
-	for _, form := range []brevity{withList, withParagraph, withCutItems, withFewNotes} {
+	for form := withList; form <= withoutNotes; form++ {
 		text = p.shortText(form)
 		if strings.Count(text, "\n") <= screenLines {
 			break
@@ -59,14 +103,15 @@ const (
 	withList      brevity = iota
 	withParagraph         // for what was not examined
 	withCutItems          // one line for each note, and no advice on what was not examined
-	withFewNotes
+	withFewNotes          // each further form has one note less
+	withoutNotes  = withFewNotes + 6
 )
 
 // lineLength is the room for an item on one line.
 const lineLength = 126
 
 func (p *Plan) shortNotes(form brevity) []string {
-	const few = 6
+	few := int(withoutNotes - form)
 
 	var notes []string
 	uncertain := 0
@@ -84,7 +129,7 @@ func (p *Plan) shortNotes(form brevity) []string {
 			notes[i] = plaintext.Cut(note, lineLength)
 		}
 	}
-	if form == withFewNotes && len(notes) > few {
+	if form >= withFewNotes && len(notes) > few {
 		notes = append(notes[:few], fmt.Sprintf("Further notes: %d.", len(notes)-few))
 	}
 
@@ -128,7 +173,12 @@ func (p *Plan) shortText(form brevity) string {
 
 	writeItems(&b, string(finding.Note), p.shortNotes(form)...)
 	p.writeCatalogue(&b)
-	writeItems(&b, "settings", p.summarizeSettings()...)
+	for _, summary := range p.summarizeSettings() {
+		if form > withFewNotes {
+			summary = plaintext.Cut(summary, lineLength)
+		}
+		writeItems(&b, "settings", summary)
+	}
 	if p.Move != "" {
 		writeItems(&b, "instead", shortMoveAdvice)
 	}
@@ -158,7 +208,7 @@ func (p *Plan) writeNotExamined(b *strings.Builder, form brevity) {
 	}
 
 	text := strings.Join(items, " | ")
-	if form == withFewNotes {
+	if form >= withFewNotes {
 		text = plaintext.Cut(text, lineLength-10)
 	}
 	writeItems(b, "Not examined:", text)
@@ -168,14 +218,14 @@ func (p *Plan) writeNotExamined(b *strings.Builder, form brevity) {
 const screenLines = 22
 
 // Text returns a plan of NewPlan for a terminal.
-func (p *Plan) Text() string { return p.text(p.writeCatalogue) }
+func (p *Plan) Text() string { return p.text(false) }
 
 // VerboseText is Text that explains each changed requirement and each defect.
-func (p *Plan) VerboseText() string { return p.text(p.explainCatalogue) }
+func (p *Plan) VerboseText() string { return p.text(true) }
 
-func (p *Plan) text(writeCatalogue func(*strings.Builder)) string {
+func (p *Plan) text(isVerbose bool) string {
 	var b strings.Builder
-	b.WriteString(p.heading())
+	b.WriteString(p.firstScreen())
 	if p.mustMove() {
 		b.WriteString("\n")
 		writeItems(&b, "advice", p.Move)
@@ -199,11 +249,13 @@ func (p *Plan) text(writeCatalogue func(*strings.Builder)) string {
 		writeItems(&b, "instead", p.Move)
 	}
 	b.WriteString("\n")
-	writeCatalogue(&b)
+	if isVerbose {
+		p.explainCatalogue(&b)
+	}
 	fmt.Fprintf(&b, "What changes for clients: nacos-tck list changes %s %s\n", p.Steps[0].From, p.Steps[len(p.Steps)-1].To)
 	b.WriteString("To measure it between two servers: nacos-tck conformance explore --dist NEW.zip --against OLD.zip\n")
 	b.WriteString("\nNot examined\n")
-	writeItems(&b, "       -", p.NotExamined...)
+	writeItems(&b, "       -", slices.Concat(p.Unresolved[p.unresolvedInHeading():], p.NotExamined)...)
 
 	return b.String() + "\n" + p.conclusion() + "\n"
 }

@@ -171,3 +171,43 @@ func TestTheRecheckOfAContainer(t *testing.T) {
 		g.Expect(out.String()).To(ContainSubstring(problem))
 	}
 }
+
+// expectRecheck expects a problem with some words, or no problem for "".
+func expectRecheck(g *WithT, problem string, records ...string) {
+	from, _ := plan.ParseRelease("2.0.4")
+	to, _ := plan.ParseRelease("2.5.1")
+
+	var out strings.Builder
+	passes, err := Recheck(&out, strings.NewReader(strings.Join(records, "\x00")+"\x00@end=\x00"), nil, from, to)
+	g.Expect(passes, err).To(Equal(problem == ""), "%q\n%s", records, &out)
+	g.Expect(out.String()).To(And(ContainSubstring(problem), Not(ContainSubstring("hunter2"))))
+}
+
+func TestAnUnreadSourceSolvesNoProblemOfTheRecheck(t *testing.T) {
+	const command, platform = "command: [sh, -c, 'sleep 1 && bin/docker-startup.sh']", "{name: SPRING_DATASOURCE_PLATFORM, value: mysql}"
+	expect := func(problem, running, field, variable string) {
+		expectRecheck(NewWithT(t), problem, "@running=", "MYSQL_SERVICE_HOST=db", running, "@name=a",
+			"@statefulset={containers: [{name: a, env: [{name: MYSQL_SERVICE_HOST, value: db}, "+variable+"], "+field+"}]}")
+	}
+
+	for _, field := range []string{command, "envFrom: [{secretRef: {name: s}}]", "envFrom: [{configMapRef: {name: c, optional: true}}]"} {
+		expect("no platform; not examined: the", "", field, "")
+		expect("", "", field, platform)
+	}
+
+	expect("", "SPRING_DATASOURCE_PLATFORM=mysql", "envFrom: [{secretRef: {name: s}}]", "")
+	expect("authentication: on in 2.0.4, and off", "NACOS_AUTH_ENABLE=true", command, platform)
+	expect("unknown without the Secret s", "", "", "{name: SPRING_DATASOURCE_PLATFORM, valueFrom: {secretKeyRef: {name: s, key: k}}}")
+}
+
+func TestTheRecheckFindsLostVariables(t *testing.T) {
+	const file = mainFile + "spring.datasource.platform=mysql\ndb.num=1\ndb.url.0=jdbc:mysql://${HOST:localhost}/n\nmy.own=${OTHER}\ndb.password="
+	expect := func(problem string, next ...string) {
+		running := []string{"@argument=java", "@running=", "@argument=java", "HOST=db", "WORD=hunter2", "OTHER=1", file + "${WORD}"}
+		expectRecheck(NewWithT(t), problem, append(next, running...)...)
+	}
+
+	expect("only the running node has HOST, WORD\n", file+"${WORD}")
+	expect("", file+"${WORD}", "HOST=db", "WORD=hunter2")
+	expect("", file+"another", "HOST=db")
+}

@@ -96,9 +96,8 @@ func (f *checkFlags) run(c *cobra.Command) error {
 		f.from = cmp.Or(f.from, d.Data.Version())
 	}
 	if f.from == "" && d.Home != nil {
-		f.from = plan.NodesOf(d.Home)[0].Version()
-		if f.from == "" {
-			return exit.Usage("expected the old version, found no image with a version as its tag in --home: name it with --from")
+		if f.from, err = versionOfImages(d.Home); err != nil {
+			return err
 		}
 	}
 
@@ -148,6 +147,23 @@ func (f *checkFlags) run(c *cobra.Command) error {
 		_, err = fmt.Fprintf(c.OutOrStdout(), "%s%sChecked with %s.\n", text, written, cli.ThisTool().Title())
 	}
 	return cmp.Or(exit.Defect(err), exit.With(code, nil))
+}
+
+// versionOfImages returns the version that all containers of a home have in their tags.
+func versionOfImages(home *plan.Home) (string, error) {
+	nodes := plan.NodesOf(home)
+	first := nodes[0]
+	if first.Version() == "" {
+		return "", exit.Usage("expected the old version, found no image with a version as its tag in --home: name it with --from")
+	}
+
+	for _, n := range nodes {
+		if n.Version() != first.Version() {
+			return "", exit.Usage("expected one old version in --home, found %s for %q and %s for %q: run the check for each, with --from",
+				first.Version(), first.Name, cmp.Or(n.Version(), "no version"), n.Name)
+		}
+	}
+	return first.Version(), nil
 }
 
 func (f *checkFlags) read(c *cobra.Command) (d plan.Deployment, err error) {

@@ -96,3 +96,14 @@ func TestAComposeFileIsEnoughForAPlanOnOneScreen(t *testing.T) {
 	output, _ = check(t, "--home", home, "--to", "2.5.1")
 	g.Expect(output).To(And(ContainSubstring("No problem was found"), Not(ContainSubstring("large-snapshot-not-loaded"))))
 }
+
+func TestImagesOfTwoVersionsNeedTheOldVersion(t *testing.T) {
+	g, file := NewWithT(t), filepath.Join(t.TempDir(), "compose.yaml")
+	g.Expect(os.WriteFile(file, []byte("services: {a: {image: 'nacos-server:v2.3.2'}, b: {image: 'nacos-server:1.4.3'}}"), 0o644)).To(Succeed())
+
+	_, err := check(t, "--home", file, "--to", "2.5.1")
+	g.Expect(err).To(MatchError(ContainSubstring(`1.4.3 for "b"`)))
+
+	_, err = check(t, "--home", file, "--from", "1.4.3", "--to", "2.5.1")
+	g.Expect(exit.Code(err)).To(Equal(reports.ExitFailed))
+}
