@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/suspect"
@@ -16,6 +17,20 @@ import (
 
 // Build starts a new server of one build, or connects to the running server that has this build. Run closes the source.
 type Build func(ctx context.Context) (fixtures.Source, error)
+
+// withRetries is for a build that has started before. Some servers fail a start by chance: r-nacos 0.8.5 does so about once in ten.
+func (start Build) withRetries(ctx context.Context) (source fixtures.Source, err error) {
+	const attempts = 3
+	deadline := time.Now().Add(2 * time.Minute) // a start that hangs has had its time
+
+	for range attempts {
+		source, err = start(ctx)
+		if err == nil || ctx.Err() != nil || time.Now().After(deadline) {
+			break
+		}
+	}
+	return source, err
+}
 
 // side repeats checks on the old build or on the new build. It keeps its server until a scenario has changed the whole server.
 type side struct {
@@ -58,7 +73,7 @@ func (s *side) open(ctx context.Context) {
 		return
 	}
 
-	source, err := s.start(ctx)
+	source, err := s.start.withRetries(ctx)
 	if err != nil {
 		s.fail(err)
 		return

@@ -8,6 +8,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/suspect"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -157,11 +158,18 @@ func (c *confirmation) repeatUndecided(ctx context.Context, checks []string) {
 	}
 }
 
-// undecidedChecks leaves out the checks that have the same symptoms as their failure in the baseline.
+// undecidedChecks also returns the checks of the sweep that have had no server, because none of their cases was sent.
 func (c *confirmation) undecidedChecks() (ids []string) {
-	for _, check := range reports.Assemble(c.log).Checks {
-		isKnown := check.Verdict == reports.Inconclusive && check.Expectation.Excuse == reports.ExcuseFailedInBaseline
-		if !isKnown && needsRepetition(reports.Result{Verdict: check.Verdict, Code: check.Code, Baseline: check.Baseline}) {
+	run := reports.Assemble(c.log)
+	wasNotSent := map[string]bool{} // by scenario
+	for _, t := range run.Timelines {
+		wasNotSent[t.ID] = t.Area == sweep.Area && t.Outcome == reports.OutcomeUntestable
+	}
+
+	for _, check := range run.Checks {
+		lacksServer := check.Verdict == reports.Untestable && wasNotSent[check.Timelines[0]]
+		isAsInBaseline := check.Verdict != reports.Fail && check.Expectation.Excuse == reports.ExcuseFailedInBaseline
+		if !isAsInBaseline && (lacksServer || needsRepetition(reports.Result{Verdict: check.Verdict, Code: check.Code, Baseline: check.Baseline})) {
 			ids = append(ids, check.ID)
 		}
 	}

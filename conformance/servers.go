@@ -82,7 +82,10 @@ func checkFurther(source fixtures.Source, s engine.Server) error {
 
 // WithServer implements engine.ServerStarter.
 func (e environment) WithServer(ctx context.Context, s engine.Server, use func(context.Context, engine.Environment[*fixtures.Target])) error {
-	source, err := e.Source.(fixtures.FurtherSource).StartFurther(ctx, fixtures.ServerSettings(s))
+	start := Build(func(ctx context.Context) (fixtures.Source, error) {
+		return e.Source.(fixtures.FurtherSource).StartFurther(ctx, fixtures.ServerSettings(s))
+	})
+	source, err := start.withRetries(ctx)
 	if err != nil {
 		return engine.Untestable("a further server (%s) is needed: %w", s.Name, err)
 	}

@@ -195,12 +195,12 @@ func (c *CheckResult) differenceOfVerdict(before Verdict, expectations []Expecta
 	return nil
 }
 
-// cannotBeCompared reports whether the run, and not the server, keeps a check from applying: the check now has other cases than the
-// baseline, or the flags allow no server with other settings.
+// cannotBeCompared reports whether the run, and not the server, keeps a check from applying: the check is not selected,
+// it now has other cases than the baseline, or the flags allow no server with other settings.
 func (c CheckResult) cannotBeCompared() bool {
 	const sweepArea = "sweep"
 	hasOtherCases := c.Baseline != nil && c.Baseline.NotInBaseline > 0
-	return hasOtherCases || (c.Area == sweepArea && c.Obstacle == ObstacleSetting)
+	return c.Unselected || hasOtherCases || (c.Area == sweepArea && c.Obstacle == ObstacleSetting)
 }
 
 // hasOnlyKeptAnswers reports whether a run without a baseline has no verdict, but has made a baseline.

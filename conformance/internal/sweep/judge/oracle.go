@@ -51,7 +51,7 @@ func (o *Oracle) Lacks(c *testcase.Case) bool {
 		return false
 	}
 
-	hasRun := slices.Contains([]reports.Verdict{reports.Pass, reports.Fail, reports.Inconclusive, reports.Inapplicable}, o.Baseline.Verdicts[c.Check()])
+	hasRun := !slices.Contains([]reports.Verdict{"", reports.Undeclared, reports.Unsupported}, o.Baseline.Verdicts[c.Check()])
 	wasKnown := o.HasSameCases() || (o.Baseline.Tool.Version == sameRecordings && o.HasRecording(c))
 	return hasRun && wasKnown && o.Baseline.Lacks(c.Check(), c.ID())
 }
