@@ -53,6 +53,8 @@ type repetition struct {
 	log *reports.Log
 	// results has the results of each recording.
 	results [][]reports.Result
+	// isDisposable is false for a running server, which gets fewer cases.
+	isDisposable bool
 }
 
 // wholeChecks returns a round that runs some checks as the main run does.
@@ -131,11 +133,12 @@ func (s *side) run(ctx context.Context, round suspect.Round, keep *Baseline) rep
 		return repetition{}
 	}
 
+	isDisposable := s.source.IsDisposable()
 	changesServer := func(t reports.PlannedTimeline) bool { return engine.Class(t.Class).ChangesWholeTarget() }
-	if s.source.IsDisposable() && (o.OneBuildAtATime || slices.ContainsFunc(log.Plan.Timelines, changesServer)) {
+	if isDisposable && (o.OneBuildAtATime || slices.ContainsFunc(log.Plan.Timelines, changesServer)) {
 		s.close()
 	}
-	return repetition{log: log, results: plan.ResultsOfCopies(log)}
+	return repetition{log: log, results: plan.ResultsOfCopies(log), isDisposable: isDisposable}
 }
 
 // noteCleanup keeps the report of the last run, because the journal of a server adds up what its runs have left.

@@ -15,7 +15,12 @@ func (c *confirmation) compareErrors(ctx context.Context) *reports.BaselineCompa
 	run := reports.Assemble(c.log)
 	inNewChecks, inOldChecks := errorsOfClearedChecks(run)
 
-	found := withoutChanges(run, slices.Concat(errorsOf(c.log), withoutFailures(run, c.newErrors), inNewChecks))
+	inRepetitions := slices.Concat(withoutFailures(run, c.newErrors), inNewChecks)
+	if c.oldSide == nil { // the old build has had no repetitions, so only the main runs can be compared
+		inRepetitions = slices.DeleteFunc(inRepetitions, b.file.HasByChance)
+	}
+
+	found := withoutChanges(run, slices.Concat(errorsOf(c.log), inRepetitions))
 	onOld := slices.Concat(withoutFailures(run, c.oldErrors), inOldChecks)
 	leftOut := b.checksWithoutComparison(c.log)
 	beyond := func(underLoad []baseline.Error) []reports.Difference {
@@ -31,12 +36,23 @@ func (c *confirmation) compareErrors(ctx context.Context) *reports.BaselineCompa
 	round := wholeChecks(baseline.ChecksWith(differences, found))
 	c.announce(round, "on the old build, to count its errors under load")
 	control := c.oldSide.run(ctx, round, nil)
+	if control.log == nil {
+		c.noteNotRepeated(differences)
+		return &reports.BaselineComparison{}
+	}
 
 	confirmed := beyond(withoutChanges(run, errorsOf(control.log)))
 	differences = slices.DeleteFunc(differences, func(d reports.Difference) bool {
 		return !slices.ContainsFunc(confirmed, func(other reports.Difference) bool { return other.Cause == d.Cause })
 	})
 	return &reports.BaselineComparison{Differences: differences}
+}
+
+func (c *confirmation) noteNotRepeated(differences []reports.Difference) {
+	for _, d := range differences {
+		s := reports.Suspect{Check: d.Check, Case: d.Case, Cause: d.Cause, Detail: d.Detail, Decision: reports.DecisionNotRepeated}
+		c.outcome.Suspects = append(c.outcome.Suspects, s)
+	}
 }
 
 // withoutChanges removes the wrong answers that the run lists as changes of their cases, and the answers of undecided suspects.
@@ -92,7 +108,7 @@ func errorsOfClearedChecks(run *reports.Run) (onNew, onOld []baseline.Error) {
 	return onNew, onOld
 }
 
-// errorKindOf returns "" for a failure that a late write explains. Wrong data must therefore have shown without load too.
+// errorKindOf returns "" for a failure that a late write explains. A stale or missing value must therefore have shown without load too.
 func errorKindOf(c reports.CheckResult, s reports.Suspect) string {
 	isAboutData := slices.Contains([]reports.DeviationKind{reports.WrongContent, reports.MissingEntry, reports.Refused}, c.Deviation.Kind)
 

@@ -110,10 +110,15 @@ func (c *confirmation) completeBaseline(ctx context.Context) (checks []string) {
 		return nil
 	}
 
-	// The old build cannot get the cases that are still missing, unless it was too slow again.
-	whole := slices.DeleteFunc(slices.Clone(checks), func(id string) bool {
-		return slices.ContainsFunc(onOld.log.Results, func(r reports.Result) bool { return r.Check == id && needsRepetition(r) })
-	})
+	// A case that is still missing does not apply to the old build, if that build was offered the same cases and was fast enough.
+	hasSameCases := onOld.isDisposable || !c.options.Source.IsDisposable()
+	var whole []string
+	for _, r := range onOld.log.Results {
+		if hasSameCases && r.Verdict != reports.NotRun && r.Verdict != reports.Untestable && !needsRepetition(r) {
+			whole = append(whole, r.Check)
+		}
+	}
+
 	c.options.Baseline.file = c.options.Baseline.file.Completed(kept.file, whole)
 	return checks
 }
@@ -151,11 +156,37 @@ func (c *confirmation) repeatUndecided(ctx context.Context, checks []string) {
 			if slices.Contains(checks, r.Check) && r.Verdict != reports.NotRun {
 				r.Evidence = nil // the log lacks the events of repetitions
 				r.Allowed = nil
-				c.outcome.Results = append(c.outcome.Results, r)
+				c.outcome.Results = append(c.outcome.Results, c.withEarlierSuspects(r))
 			}
 		}
 		checks = nil
 	}
+}
+
+// withEarlierSuspects adds what the check has found so far to its repeated result, because one quiet run clears nothing.
+func (c *confirmation) withEarlierSuspects(repeated reports.Result) reports.Result {
+	results := c.log.FinalResults()
+	earlier := results[slices.IndexFunc(results, func(r reports.Result) bool { return r.Check == repeated.Check })]
+	if c.options.Baseline == nil || earlier.Baseline == nil {
+		return repeated
+	}
+	if repeated.Baseline == nil {
+		return earlier
+	}
+
+	for _, d := range earlier.Baseline.Differences {
+		isSame := func(other reports.Difference) bool { return other.Case == d.Case && other.Cause == d.Cause }
+		if !slices.ContainsFunc(repeated.Baseline.Differences, isSame) {
+			repeated.Baseline.Differences = append(repeated.Baseline.Differences, d)
+		}
+	}
+
+	isOwnFailure := func(r reports.Result) bool { return r.Verdict.IsFailure() && r.Code != reports.DiffersFromNacos }
+	if isOwnFailure(earlier) && !isOwnFailure(repeated) {
+		earlier.Baseline = repeated.Baseline
+		return earlier
+	}
+	return repeated
 }
 
 // undecidedChecks also returns the checks of the sweep that have had no server, because none of their cases was sent.

@@ -67,7 +67,9 @@ func errorsOf(log *reports.Log) []baseline.Error {
 		case scenario.Area == sweep.Area:
 			all = append(all, sweep.ErrorsIn(events[id])...)
 		case !engine.Class(scenario.Class).ChangesWholeTarget() && !cluster.HasScenario(id) && checks[id] != "":
-			all = append(all, errorsOfScenario(id, checks[id], exchangesIn(events[id]))...)
+			exchanges := exchangesIn(events[id])
+			all = append(all, errorsOfScenario(id, checks[id], exchanges)...)
+			all = append(all, unwrittenContents(id, checks[id], exchanges)...)
 		}
 	}
 	return all
@@ -116,8 +118,8 @@ func errorsOfScenario(scenario, check string, exchanges []recordedExchange) (all
 type recordedExchange struct {
 	event reports.Event
 
-	Method, URL, Type, ResponseType, Code, Body string
-	Status                                      int
+	Method, URL, Type, RequestBody, ResponseType, Code, Body string
+	Status                                                   int
 }
 
 func exchangesIn(events []reports.Event) (all []recordedExchange) {

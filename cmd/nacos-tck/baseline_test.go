@@ -80,6 +80,9 @@ func TestOneCommandGatesABuildAgainstTheOldBuild(t *testing.T) {
 	same := run(t, "conformance", "--select", "ops.sweep.get-state.v1", "--line", "2.5", "--base", "2.5", "--baseline", filepath.Join(out, "base"))
 	g.Expect(same.code).To(Equal(reports.ExitExpected), same.stdout+same.stderr)
 	g.Expect(same.stderr).NotTo(ContainSubstring("old build"))
+
+	g.Expect(os.Remove(filepath.Join(out, reports.LogFile))).To(Succeed())
+	run(t, "conformance", "--select", "ops.sweep.get-state.v1", "--base", "2.2", "--out", out).check(t, reports.ExitUsage, "no earlier run in")
 }
 
 func TestAWrongBaseIsRefusedBeforeTheRunConnects(t *testing.T) {
@@ -93,4 +96,5 @@ func TestAWrongBaseIsRefusedBeforeTheRunConnects(t *testing.T) {
 	} {
 		run(t, "conformance", "--target", server, "--base", base).check(t, reports.ExitUsage, says)
 	}
+	run(t, "conformance", "--target", server, "--base", "2.5", "--console", "127.0.0.1:1").check(t, reports.ExitUsage, "only one build")
 }

@@ -191,6 +191,35 @@ func TestAnotherChangeOfTheOldBuildExcusesNothing(t *testing.T) {
 	expectExit(t, run, reports.ExitFailed)
 }
 
+func TestARouteThatRefusesRequestsInSeveralWaysOrOftenFails(t *testing.T) {
+	testenv.Repetitive(t)
+	_, good := new(faultyBuild).gate(t, readCheck, nil, nil)
+
+	var answers atomic.Int64
+	inTurn := fault{readCheck, readsExistingConfig, func(_ *fixtures.Target, w http.ResponseWriter, _ *http.Request) bool {
+		w.WriteHeader([]int{http.StatusBadRequest, http.StatusConflict, http.StatusTooManyRequests}[answers.Add(1)%3])
+		return true
+	}}
+	run, _ := (&faultyBuild{fault: inTurn, every: 1}).gate(t, readCheck, good, nil)
+	expectExit(t, run, reports.ExitFailed)
+
+	run, _ = (&faultyBuild{fault: refusedRead, every: 4}).gate(t, readCheck, good, &faultyBuild{})
+	expectExit(t, run, reports.ExitFailed)
+}
+
+func TestAQuietRepetitionOfAScenarioClearsNoUnwrittenContent(t *testing.T) {
+	testenv.Repetitive(t)
+	const check = "config.published.v1"
+	_, good := new(faultyBuild).gate(t, check, nil, nil)
+
+	for exit, old := range map[int]*faultyBuild{
+		reports.ExitFailed: {}, reports.ExitExpected: {fault: garbage, every: 1}, reports.ExitInconclusive: {workingStarts: -1},
+	} {
+		run, _ := (&faultyBuild{fault: garbage, every: 1, faultyStarts: 1}).gate(t, check, good, old)
+		expectExit(t, run, exit)
+	}
+}
+
 func TestARouteThatIsWrongNowAndThenFailsUnlessTheOldBuildIsToo(t *testing.T) {
 	testenv.Repetitive(t)
 	type row struct {

@@ -149,6 +149,11 @@ func (f *File) NewErrors(found, onOld []Error, tool reports.Tool, leftOut map[st
 	return all
 }
 
+// HasByChance reports whether the baseline has an intermittent error with the same cause.
+func (f *File) HasByChance(e Error) bool {
+	return slices.ContainsFunc(f.Errors, func(own Error) bool { return own.IsIntermittent && own.cause() == e.cause() })
+}
+
 // isExcess reports whether errors with one cause are clearly more than the old build has. One open access is too many.
 func isExcess(errors []Error, onOld int) bool {
 	const factor = 3

@@ -23,6 +23,8 @@ type suspect struct {
 	isOpenAccess bool
 	// attempts is empty unless the kind is changedAnswer.
 	attempts reports.Attempts
+	// operation has given the changed answer.
+	operation string
 	// values has each value that a difference had on the new build, and symptoms the symptoms of each failure there.
 	values   []string
 	symptoms [][]reports.Symptom
@@ -42,6 +44,7 @@ func ofDifference(d reports.Difference) *suspect {
 		s.kind = changedAging
 	default:
 		s.attempts = *d.Attempts
+		s.operation = d.Answer.Operation
 		s.isOpenAccess = d.Answer.IsOfCaller && d.Answer.Before.Class == reports.AnswerForbidden
 	}
 	return s
@@ -83,16 +86,50 @@ func (s *suspect) learn(c reports.CheckResult) {
 		s.symptoms = append(s.symptoms, c.Observed())
 	}
 
-	d, isShown := s.differenceIn(c)
-	if !isShown || d.Attempts == nil {
-		return
+	for _, d := range s.wrongAnswersIn(c) {
+		if d.Cause == s.Cause {
+			s.Value = d.Value
+			s.attempts.IsRandom = s.attempts.IsRandom || d.Attempts.IsRandom
+		}
+		if !slices.Contains(s.values, d.Value) {
+			s.values = append(s.values, d.Value)
+		}
+	}
+}
+
+// wrongAnswersIn returns the difference that is the suspect, and each other wrong status of the same answer.
+// A route that answers 409 and 429 in turn never works, although each status comes only half the time.
+func (s *suspect) wrongAnswersIn(c reports.CheckResult) (all []reports.Difference) {
+	if s.kind != changedAnswer || c.Baseline == nil {
+		return nil
+	}
+	if d, isShown := s.differenceIn(c); isShown {
+		all = append(all, d)
 	}
 
-	s.Value = d.Value
-	s.attempts.IsRandom = s.attempts.IsRandom || d.Attempts.IsRandom
-	if !slices.Contains(s.values, d.Value) {
-		s.values = append(s.values, d.Value)
+	for _, d := range c.Baseline.Differences {
+		isSameAnswer := d.Case == s.Case && d.Attempts != nil && d.Answer.Operation == s.operation
+		if isSameAnswer && d.Fails && d.Cause != s.Cause && d.Answer.Part == reports.PartStatus {
+			all = append(all, d)
+		}
 	}
+	return all
+}
+
+// frequencyOfAnswer is frequencyIn for a changed answer. Attempts with a server error count only if that error is among the wrong answers.
+func (s *suspect) frequencyOfAnswer(c reports.CheckResult) reports.Frequency {
+	usable := c.Baseline.Repeated[s.Case]
+	total := reports.Frequency{Of: usable}
+
+	for _, d := range s.wrongAnswersIn(c) {
+		total.Of += d.Attempts.Frequency.Of - usable
+		if s.hasValueOf(d) {
+			total.Shown += d.Attempts.Frequency.Shown
+		}
+	}
+
+	total.Shown = min(total.Shown, total.Of) // an attempt can send the operation twice
+	return total
 }
 
 func isNewFailure(c reports.CheckResult) bool {
@@ -101,15 +138,11 @@ func isNewFailure(c reports.CheckResult) bool {
 
 // frequencyIn returns how often a result of the check shows the suspect. A result that proves nothing has no attempts.
 func (s *suspect) frequencyIn(c reports.CheckResult) reports.Frequency {
-	d, isShown := s.differenceIn(c)
+	_, isShown := s.differenceIn(c)
 
 	switch {
-	case s.kind == changedAnswer && isShown && s.hasValueOf(d):
-		return d.Attempts.Frequency
-	case s.kind == changedAnswer && isShown:
-		return reports.Frequency{Of: d.Attempts.Frequency.Of}
 	case s.kind == changedAnswer && c.Baseline != nil:
-		return reports.Frequency{Of: c.Baseline.Repeated[s.Case]}
+		return s.frequencyOfAnswer(c)
 
 	case isShown || (isNewFailure(c) && s.hasSymptomsOf(c)):
 		return reports.Frequency{Shown: 1, Of: 1}

@@ -11,6 +11,8 @@ import (
 // Evidence is what the repetitions of a suspect have shown. The main run does not count, because it has chosen the suspect.
 type Evidence struct {
 	New, Old reports.Frequency
+	// AllNew and AllOld add up the cases of the check that have the same cause.
+	AllNew, AllOld reports.Frequency
 	// IsOldStored is true if Old has the attempts of the baseline, because the old build cannot be run.
 	IsOldStored bool
 	// MayVary and IsRandom have the meaning that they have in reports.Attempts.
@@ -33,6 +35,8 @@ const (
 	fewestRepetitions = 3
 	// usualShare is the share of the repetitions that must show a suspect which the old build has never shown.
 	usualShare = 0.75
+	// jointShare is that share for all cases with one cause. Those cases can share their data, so one accident can show in each of them.
+	jointShare = 0.2
 	// similarShares is the largest distance between two shares that needs no further round.
 	similarShares = 0.25
 )
@@ -49,6 +53,7 @@ func Decide(e Evidence) reports.Decision {
 // weigh returns the most probable decision, and whether further repetitions are needless.
 func weigh(e Evidence) (_ reports.Decision, isClear bool) {
 	isAlways := e.New.Shown == e.New.Of
+	limit := significance / float64(max(1, e.Suspects))
 
 	switch {
 	case e.New.Of == 0:
@@ -69,7 +74,9 @@ func weigh(e Evidence) (_ reports.Decision, isClear bool) {
 	case e.Old.Shown == 0 && share(e.New) >= usualShare:
 		hasEnough := e.New.Of >= fewestRepetitions && (e.IsOldStored || e.Old.Of >= fewestRepetitions)
 		return reports.DecisionChanged, isAlways && hasEnough
-	case chanceOfExcess(e.New, e.Old) <= significance/float64(max(1, e.Suspects)):
+	case chanceOfExcess(e.New, e.Old) <= limit:
+		return reports.DecisionChanged, false
+	case !e.IsOldStored && e.AllOld.Shown == 0 && share(e.AllNew) >= jointShare && chanceOfExcess(e.AllNew, e.AllOld) <= limit:
 		return reports.DecisionChanged, false
 	case e.Old.Shown > 0:
 		return reports.DecisionVaries, share(e.New)-share(e.Old) <= similarShares
@@ -77,17 +84,22 @@ func weigh(e Evidence) (_ reports.Decision, isClear bool) {
 	return reports.DecisionNotReproduced, false
 }
 
-func share(f reports.Frequency) float64 { return float64(f.Shown) / float64(f.Of) }
+func share(f reports.Frequency) float64 { return float64(f.Shown) / float64(max(1, f.Of)) }
 
 // chanceOfExcess is Fisher's exact test: the probability that the first of two equal builds gets at least so many of all occurrences.
 func chanceOfExcess(first, second reports.Frequency) (chance float64) {
 	shown := first.Shown + second.Shown
+	all := logBinomial(first.Of+second.Of, shown)
+
 	for n := first.Shown; n <= min(shown, first.Of); n++ {
-		chance += binomial(first.Of, n) * binomial(second.Of, shown-n)
+		chance += math.Exp(logBinomial(first.Of, n) + logBinomial(second.Of, shown-n) - all)
 	}
-	return chance / binomial(first.Of+second.Of, shown)
+	return chance
 }
 
-func binomial(n, k int) float64 {
-	return math.Gamma(float64(n+1)) / math.Gamma(float64(k+1)) / math.Gamma(float64(n-k+1))
+func logBinomial(n, k int) float64 { return logFactorial(n) - logFactorial(k) - logFactorial(n-k) }
+
+func logFactorial(n int) float64 {
+	value, _ := math.Lgamma(float64(n + 1))
+	return value
 }

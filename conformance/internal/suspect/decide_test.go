@@ -21,6 +21,8 @@ func TestWhatTheCountsProve(t *testing.T) {
 		"only the new build, often":   {Evidence{New: in(12, 24), Old: in(0, 24)}, Open, changed},
 		"only the new build, seldom":  {Evidence{New: in(2, 24), Old: in(0, 24)}, Open, notReproduced},
 		"one of many suspects":        {Evidence{New: in(8, 24), Old: in(0, 24), Suspects: 100}, Open, notReproduced},
+		"seldom in many cases":        {Evidence{New: in(6, 24), Old: in(0, 24), AllNew: in(72, 288), AllOld: in(0, 288)}, Open, changed},
+		"once in many cases":          {Evidence{New: in(1, 24), Old: in(0, 24), AllNew: in(12, 288), AllOld: in(0, 288)}, Open, notReproduced},
 		"far more often":              {Evidence{New: in(24, 24), Old: in(3, 24)}, Open, changed},
 		"equally often":               {Evidence{New: in(5, 8), Old: in(4, 8)}, varies, varies},
 		"always in both":              {Evidence{New: in(8, 8), Old: in(8, 8)}, varies, varies},
@@ -46,7 +48,7 @@ func TestWhatTheCountsProve(t *testing.T) {
 func chanceOfChanged(e Evidence, sizes []int, newRate, oldRate float64) (chance float64) {
 	size := sizes[0]
 	chanceOf := func(shown int, rate float64) float64 {
-		return binomial(size, shown) * math.Pow(rate, float64(shown)) * math.Pow(1-rate, float64(size-shown))
+		return math.Exp(logBinomial(size, shown)) * math.Pow(rate, float64(shown)) * math.Pow(1-rate, float64(size-shown))
 	}
 
 	for onNew := range size + 1 {

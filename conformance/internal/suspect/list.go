@@ -136,19 +136,31 @@ func (l *List) Count(onNew, onOld []reports.CheckResult) {
 			l.repeated = append(l.repeated, s)
 		}
 		s.rounds++
-	}
 
-	for _, s := range l.current {
 		s.count(onNew, onOld)
 		if !l.hasBase {
 			s.Old = l.stored(s)
 		}
-
-		s.Decision = Decide(Evidence{
-			New: s.New, Old: s.Old, IsOldStored: !l.hasBase, MayVary: s.attempts.MayVary, IsRandom: s.attempts.IsRandom,
-			IsOpenAccess: s.isOpenAccess, IsLast: s.rounds == len(rounds), Suspects: len(l.repeated),
-		})
 	}
+
+	for _, s := range l.current {
+		s.Decision = Decide(l.evidenceOf(s))
+	}
+}
+
+func (l *List) evidenceOf(s *suspect) Evidence {
+	e := Evidence{
+		New: s.New, Old: s.Old, IsOldStored: !l.hasBase, MayVary: s.attempts.MayVary, IsRandom: s.attempts.IsRandom,
+		IsOpenAccess: s.isOpenAccess, IsLast: s.rounds == len(rounds), Suspects: len(l.repeated),
+	}
+
+	for _, other := range l.repeated {
+		if other.kind == changedAnswer && other.Check == s.Check && other.Cause == s.Cause {
+			e.AllNew = sum(e.AllNew, other.New)
+			e.AllOld = sum(e.AllOld, other.Old)
+		}
+	}
+	return e
 }
 
 // stored returns the attempts that the baseline has for a suspect. None of them shows it.

@@ -48,6 +48,8 @@ func (f *conformanceFlags) completeTargets(c *cobra.Command) error {
 		return exit.Usage("--base: expected the old build, found the results of a run in %s: name those with --baseline", f.base)
 	case !f.old.IsOwned() && f.old.Server() == f.tested.Server():
 		return exit.Usage("--base: expected another server than the tested server, found %s for both", f.target.Hide(f.base))
+	case f.console != "" && f.baseline == "":
+		return exit.Usage("--console names the console of only one build: test the old build first, and name its results with --baseline")
 	case f.target.InCluster && f.old.Kind() != target.Running:
 		return exit.Usage("--base: with --in-cluster, expected the URL of a server that the pod can reach, found %s", f.old.Noun())
 	}
@@ -62,8 +64,8 @@ func (f *conformanceFlags) completeTargets(c *cobra.Command) error {
 func (f *conformanceFlags) testBase(c *cobra.Command, o conformance.Options, needs target.Options) (*conformance.Baseline, error) {
 	if f.Out != "" {
 		needs.LogDir = filepath.Join(f.Out, baseDir)
-		if err := os.MkdirAll(needs.LogDir, 0o755); err != nil {
-			return nil, exit.Usage("--out: %w", err)
+		if err := createBaseDir(needs.LogDir); err != nil {
+			return nil, err
 		}
 	}
 	cli.Notifier(c)("testing the old build, to make the baseline")
@@ -91,6 +93,20 @@ func (f *conformanceFlags) testBase(c *cobra.Command, o conformance.Options, nee
 		cli.Notifier(c)("the old build: " + note)
 	}
 	return o.Keep, f.saveBase(run, o.Keep, needs.LogDir)
+}
+
+// createBaseDir refuses a directory with results, which can be the user's only baseline.
+func createBaseDir(dir string) error {
+	for _, name := range []string{conformance.BaselineFile, reports.LogFile, reports.HTMLFile} {
+		if _, err := os.Stat(filepath.Join(dir, name)); err == nil {
+			return exit.Usage("--out: expected no earlier run in %s, found %s: name that run with --baseline, or name another directory", dir, name)
+		}
+	}
+
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return exit.Usage("--out: %w", err)
+	}
+	return nil
 }
 
 // errorOfBase returns nil if the run can be a baseline. The failures of the old build are no reason against that.

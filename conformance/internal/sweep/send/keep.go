@@ -99,9 +99,17 @@ func (col *Collector) SendAll(ctx context.Context, cases []*testcase.Case) {
 // sendSuspects makes the same number of attempts at each suspect among the cases, whatever the answers are.
 func (col *Collector) sendSuspects(ctx context.Context, cases []*testcase.Case) {
 	suspects := slices.DeleteFunc(slices.Clone(cases), func(c *testcase.Case) bool { return !col.run.Oracle.IsSuspect(c) })
+	times := col.run.Oracle.Round.Times
+
+	// Each round creates its own configurations. On a server that outlasts the run, those leave rows, so all attempts share one round.
+	leavesRows := func(c *testcase.Case) bool { return c.Route.Area.Name == description.ConfigArea }
+	if !col.run.Deployment.MayLeaveData && slices.ContainsFunc(suspects, leavesRows) {
+		suspects = slices.Repeat(suspects, times)
+		times = 1
+	}
 
 	var rounds sync.WaitGroup
-	for range col.run.Oracle.Round.Times {
+	for range times {
 		rounds.Go(func() { col.run.Round(ctx, suspects, LongWaits, col.keepAnd(col.count)) })
 	}
 	rounds.Wait()
