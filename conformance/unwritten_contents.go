@@ -1,8 +1,8 @@
 package conformance
 
 import (
-	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
@@ -45,22 +45,19 @@ func (x recordedExchange) parameter(name string) string {
 	return values.Get(name)
 }
 
+// configReads has the routes through which clients read a configuration.
+var configReads = map[string]*api.Version{
+	"GET /v1/cs/configs": api.V1, "GET /v2/cs/config": api.V2, "GET /v3/client/cs/config": api.V3, "ConfigQueryRequest": api.GRPC,
+}
+
+// otherReads are the parameters that choose another operation on the route of v1.
+var otherReads = []string{"search", "show", "beta", "export", "exportV2"}
+
 // readContent returns the content that a client has read, and "" for any other exchange.
-func (x recordedExchange) readContent() (content string) {
-	if x.Method != "" && x.Status != http.StatusOK {
+func (x recordedExchange) readContent() string {
+	version := configReads[x.route()]
+	if version == nil || slices.ContainsFunc(otherReads, func(name string) bool { return x.parameter(name) != "" }) {
 		return ""
 	}
-
-	answer := api.Answer{Body: x.Body}
-	switch x.route() {
-	case "GET /v1/cs/configs":
-		if x.parameter("search")+x.parameter("show")+x.parameter("beta")+x.parameter("export")+x.parameter("exportV2") == "" {
-			content = x.Body
-		}
-	case "GET /v2/cs/config":
-		content, _ = answer.JSON()["data"].(string)
-	case "GET /v3/client/cs/config", "ConfigQueryRequest":
-		content, _ = answer.Content()["content"].(string)
-	}
-	return content
+	return version.ServedConfig(api.Answer{Status: x.Status, Type: x.ResponseType, Body: x.Body}, nil).Content
 }
