@@ -277,7 +277,7 @@ var masks = []*mask{
 		reason: "A long poll lists the changed configurations in the order of a hash map.",
 	},
 	{
-		name: "order-of-namesakes", releases: allReleases, // in compare.Flatten
+		name: "order-of-same-keys", releases: allReleases, // in compare.Flatten
 		reason: "Nothing tells two entries with the same name apart.",
 	},
 	{

@@ -149,7 +149,7 @@ func examplesOfMasks() map[string]example {
 
 		exportIndex:           {body: ".meta.yml=$", old: "a{id} b{id}", hidden: "b{id} a{id}", shown: "a{id}", respond: asArchive},
 		"order-of-long-polls": {old: "a%01b%01", hidden: "b%01a%01", shown: "a%01", isAlwaysOn: true},
-		"order-of-namesakes":  {old: `[{"w":1},{"w":2}]`, hidden: `[{"w":2},{"w":1}]`, shown: `[{"w":1},{"w":1}]`, isAlwaysOn: true},
+		"order-of-same-keys":  {old: `[{"w":1},{"w":2}]`, hidden: `[{"w":2},{"w":1}]`, shown: `[{"w":1},{"w":1}]`, isAlwaysOn: true},
 		partialPages:          {body: `{"totalCount":3,"pageItems":[$]}`, old: "1", hidden: "2", shown: "1,2", reader: page},
 		allPages:              {body: `{"totalCount":1,"pageItems":[$]}`, old: "1", hidden: "2", shown: "", reader: page, rules: Rules{Edition: edition1}},
 	}

@@ -170,7 +170,7 @@ func (s *suspect) differenceIn(c reports.CheckResult) (found reports.Difference,
 	return found, isShown
 }
 
-// hasValueOf is false if each build always has a value of its own, so that an outdated baseline hides no change. A value that differs
+// hasValueOf is false if each build always has its own value, so that an outdated baseline hides no change. A value that differs
 // between two starts of one build, such as a process id, matches any value.
 func (s *suspect) hasValueOf(d reports.Difference) bool {
 	return len(s.values) > 1 || s.values[0] == d.Value || d.Attempts.IsRandom
