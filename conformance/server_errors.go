@@ -69,7 +69,9 @@ func errorsOf(log *reports.Log) []baseline.Error {
 		case !engine.Class(scenario.Class).ChangesWholeTarget() && !cluster.HasScenario(id) && checks[id] != "":
 			exchanges := exchangesIn(events[id])
 			all = append(all, errorsOfScenario(id, checks[id], exchanges)...)
-			all = append(all, unwrittenContents(id, checks[id], exchanges)...)
+			if !usesSDK(events[id]) {
+				all = append(all, unwrittenContents(id, checks[id], exchanges)...)
+			}
 		}
 	}
 	return all

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -31,6 +32,11 @@ func unwrittenContents(scenario, check string, exchanges []recordedExchange) (al
 		}
 	}
 	return all
+}
+
+// usesSDK reports whether a scenario also writes through a client library, whose requests are not recorded.
+func usesSDK(events []reports.Event) bool {
+	return slices.ContainsFunc(events, func(e reports.Event) bool { return e.Kind == reports.KindFact && e.Name == "client library" })
 }
 
 // parameter returns a value from the query, the form or the gRPC payload of the request.

@@ -17,6 +17,8 @@ type AttemptResult struct {
 	ShowsNoEffect, MayBeLate bool
 	// HasFreshData is true if the data of the case is younger than the time that a write may take to show.
 	HasFreshData bool
+	// HasOldData is true if the instances of the case have expired on a server that ignores their long timeouts, as r-nacos 0.8.5 does.
+	HasOldData bool
 	// MissesRole is true if the server has not found a role. Nacos forgets a role that is created while it reloads all roles.
 	// Source: nacos 2.5.1 plugin/auth/impl/roles/NacosRoleServiceImpl.java, reload and addPermission
 	MissesRole bool

@@ -67,7 +67,7 @@ func kindOfWrongAnswer(c *testcase.Case, change baseline.Change, a, right Attemp
 		return ""
 	case c.Caller != nil && !slices.Contains(c.Caller.Permitted, c.Route.Access) && change.OpensAccess():
 		return baseline.OpenAccess
-	case !change.IsOfStoredData() || c.Route.Shows != nil:
+	case !change.IsOfStoredData() || c.Route.Shows != nil || a.HasOldData:
 		return ""
 	case isEffect && a.showsPreviousValue(change): // a write whose effect never shows counts as lost
 		return ""

@@ -59,6 +59,8 @@ type Attempt struct {
 
 	// renewAt is when a shared state must be created again, and zero for a state that lasts.
 	renewAt time.Time
+	// hasOldInstances is true for a read of a shared state that has outlived its instances.
+	hasOldInstances bool
 	// began is when the creation of a shared state has begun, and creation the time that it has taken.
 	began    time.Time
 	creation time.Duration

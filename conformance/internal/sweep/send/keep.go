@@ -167,6 +167,7 @@ func (col *Collector) keepAnd(next func(*testcase.Case, *Attempt)) func(*testcas
 			ShowsNoEffect: a.visibility != atOnce && a.Observed.Answer.Outcome == compare.Accepted && a.Observed.IsUnchanged(),
 			MayBeLate:     a.effect != lost && a.pace != LongWaits,
 			HasFreshData:  a.pace != LongWaits && (c.Route.IsWrite() || c.State != twinsState) && len(c.Given) > 0,
+			HasOldData:    a.hasOldInstances,
 			MissesRole:    missingRole.Match(a.Whole.Answer.Body),
 		}
 		if r.Differs && col.run.Oracle.IsCompared(c) {

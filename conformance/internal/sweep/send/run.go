@@ -362,6 +362,7 @@ func (a *Attempt) attemptOnce(ctx context.Context, c *testcase.Case, record func
 		own.Variables = maps.Clone(a.Variables)
 		own.read(ctx, c)
 		own.discard(a.whyUnusable(c))
+		own.hasOldInstances = a.hasOutlivedInstances()
 	}
 
 	if c.Class == testcase.Malformed || c.Class == testcase.ByCaller {
@@ -389,8 +390,12 @@ func (a *Attempt) whyUnusable(c *testcase.Case) DiscardReason {
 // instances ask for long timeouts. Repeating those would keep a server that is slow throughout from finishing.
 func (a *Attempt) mayHaveExpired(c *testcase.Case) bool {
 	isOfTwins := c.State == twinsState && c.ForAllSteps == nil
-	isLate := !a.renewAt.IsZero() && time.Since(a.renewAt) > SlowAnswer
-	return isLate && !(isOfTwins && a.creation > instanceLife/3)
+	return a.hasOutlivedInstances() && (!isOfTwins || a.creation <= instanceLife/3)
+}
+
+// hasOutlivedInstances reports whether the shared state is older than the default timeout of its instances.
+func (a *Attempt) hasOutlivedInstances() bool {
+	return !a.renewAt.IsZero() && time.Since(a.renewAt) > SlowAnswer
 }
 
 // hasLostIdleConnection reports whether the server has closed a connection of a shared state that has lasted for a while. A busy Nacos
