@@ -13,13 +13,17 @@ import (
 
 // Values of facts. A storage can also be the name of another database.
 const (
-	Standalone, Cluster = "standalone", "cluster"
-	Embedded, MySQL     = "embedded", "mysql"
+	Standalone = "standalone"
+	Cluster    = "cluster"
+
+	Embedded = "embedded"
+	MySQL    = "mysql"
 	// External is a database of any kind, in Node.Storage.
 	External = "external"
 	// Unnamed is an external database without a platform, with which the server does not start.
 	Unnamed = "no platform"
-	On, Off = "on", "off"
+	On      = "on"
+	Off     = "off"
 )
 
 // Fact is something that follows from the settings. It has no secret.

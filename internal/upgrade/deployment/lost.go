@@ -45,8 +45,8 @@ func (s *Server) misses(variable string, old *Server) bool {
 func (s *Server) vitalNames() []string {
 	names := s.AllNames()
 	for _, row := range upgrade.Settings() {
-		if strings.HasSuffix(row.Name, "*") {
-			names = append(names, firstItem(row.Name), strings.TrimSuffix(row.Name, "*"))
+		if list, isList := strings.CutSuffix(row.Name, "*"); isList {
+			names = append(names, firstItem(row.Name), list)
 		}
 	}
 
