@@ -44,7 +44,7 @@ func TestNoSecretReachesAnyOutput(t *testing.T) {
 }
 
 // harmlessValues are the values without secrets, by the word that the help has for them, as in "--out directory".
-var harmlessValues = strings.Fields(`address addresses areas client,admin,console commit context directory expression file group host:port id ids image
+var harmlessValues = strings.Fields(`address addresses areas choice client,admin,console commit context directory expression file group host:port id ids image
 	level levels limit line mode name namespace namespaces part path percentage prefix profiles request SECRET/KEY tier tiers version`)
 
 // secretForm is a value with a secret, and the other flags with which a command uses that value.
@@ -66,7 +66,7 @@ func (s *secretSearch) formsOf(flag *pflag.Flag) ([]secretForm, bool) {
 	switch kind {
 	case "URL":
 		return s.urls(), true
-	case "server":
+	case "server", "build":
 		return append(s.urls(), secretForm{value: s.failingCommand() + " {port}"}), true
 	case "password":
 		return []secretForm{{value: s.secret(), with: []string{"--target", s.echo, "--user", "u"}}}, true

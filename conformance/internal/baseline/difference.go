@@ -57,7 +57,7 @@ func (c Change) IsOfStoredData() bool {
 
 // IsToError reports whether a server error, or a missing answer, has replaced another answer.
 func (c Change) IsToError() bool {
-	return c.Kind == OfStatus && c.Before.errorKind() == "" && c.After.errorKind() != ""
+	return c.Kind == OfStatus && c.After.errorKind() != "" && c.After.errorKind() != c.Before.errorKind()
 }
 
 // NewError returns the kind of such an error, and "" for all other changes and for timeouts.
