@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -36,7 +37,7 @@ func unwrittenContents(scenario, check string, exchanges []recordedExchange) (al
 
 // usesSDK reports whether a scenario also writes through a client library, whose requests are not recorded.
 func usesSDK(events []reports.Event) bool {
-	return slices.ContainsFunc(events, func(e reports.Event) bool { return e.Kind == reports.KindFact && e.Name == "client library" })
+	return slices.ContainsFunc(events, func(e reports.Event) bool { return e.Kind == reports.KindFact && e.Name == client.LibraryFact })
 }
 
 // parameter returns a value from the query, the form or the gRPC payload of the request.

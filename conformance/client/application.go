@@ -14,6 +14,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
+// LibraryFact is the name of the event with the version of the client library that a scenario uses.
+const LibraryFact = "client library"
+
 // Application is a program that uses the client library of the run. Its connections go through a proxy.
 type Application struct {
 	session *Session
@@ -40,7 +43,7 @@ func (s *Session) StartApplication(name string) *Application {
 	s.Require(err == nil, "a connected client library is needed: %v", err)
 	a.client = sdk
 	s.Cleanup(func(context.Context) { sdk.Close() })
-	s.RecordValue("client library", s.target.SDK.Version())
+	s.RecordValue(LibraryFact, s.target.SDK.Version())
 	return a
 }
 

@@ -38,7 +38,7 @@ func (s *Session) StartConfigApplication(name string) *ConfigApplication {
 	s.Require(err == nil, "a connected client library is needed: %v", err)
 	a.client = client
 	s.Cleanup(func(context.Context) { client.Close() })
-	s.RecordValue("client library", s.target.SDK.Version())
+	s.RecordValue(LibraryFact, s.target.SDK.Version())
 	return a
 }
 

@@ -44,7 +44,7 @@ func application(way string, class engine.Class, description string, disturb fun
 				g.Expect(h).To(match.HaveResponse("after").ShowingOnly(h, "instance"))
 				g.Expect(h).To(match.ReceiveMessage("app.changed").Since("register-other").Within(engine.Window{Until: client.VisibleWithin()}).
 					Where("with the instance", func(a match.Answer) bool { return a.State(match.Fact(h, "other")).IsPresent() }))
-				g.Expect(h).To(back(h, match.Fact(h, "client library")+" had its instance back"))
+				g.Expect(h).To(back(h, match.Fact(h, client.LibraryFact)+" had its instance back"))
 			}),
 		},
 	}
