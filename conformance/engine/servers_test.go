@@ -148,10 +148,10 @@ func TestTheEstimateFollowsThePace(t *testing.T) {
 		}
 
 		var e estimates
-		log := runGate(t, 1, &e, lasting("a.timed", 10*time.Second), onServer("x", load))
+		log := runGate(t, 1, &e, lasting("a.timed", 5*time.Second), onServer("x", load)) // the server of the load starts for 5 s after that
 
 		half := log.End.Lasted / 2
-		NewWithT(t).Expect(log.Plan.Lasts).To(Equal(110 * time.Second))
+		NewWithT(t).Expect(log.Plan.Lasts).To(Equal(105 * time.Second))
 		NewWithT(t).Expect(e.left[half/time.Second]).To(BeNumerically("~", half, half*4/10))
 	}
 }
