@@ -136,7 +136,11 @@ func needsRepetition(r reports.Result) bool {
 
 // repeatUndecided replaces the results of some checks, and of all checks for which the server or the machine was too slow.
 func (c *confirmation) repeatUndecided(ctx context.Context, checks []string) {
-	const mostRuns = 2
+	mostRuns := 2
+	if c.options.Fresh == nil { // a server that was too slow twice, and cannot start again, stays slow
+		mostRuns = 1
+	}
+
 	for range mostRuns {
 		checks = append(checks, c.undecidedChecks()...)
 		if len(checks) == 0 {
