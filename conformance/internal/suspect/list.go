@@ -18,7 +18,13 @@ type Round struct {
 }
 
 // rounds has the sizes of the rounds that a suspect can get.
-var rounds = []Round{{Times: 8, SequentialTimes: 3}, {Times: 16, SequentialTimes: 6}}
+var rounds = []Round{{Times: 8, SequentialTimes: 3}, {Times: 16, SequentialTimes: 6}, {Times: 1, SequentialTimes: 1}}
+
+// hasHadLastRound gives the third round only to a failure that has shown in both of its two repetitions. Races do that by chance.
+func (s *suspect) hasHadLastRound() bool {
+	needsThird := s.kind == newFailure && s.New == reports.Frequency{Shown: 2, Of: 2}
+	return s.rounds == len(rounds) || (s.rounds == len(rounds)-1 && !needsThird)
+}
 
 // key identifies a suspect.
 type key struct{ check, testCase, cause string }
@@ -151,7 +157,7 @@ func (l *List) Count(onNew, onOld []reports.CheckResult) {
 func (l *List) evidenceOf(s *suspect) Evidence {
 	e := Evidence{
 		New: s.New, Old: s.Old, IsOldStored: !l.hasBase, MayVary: s.attempts.MayVary, IsRandom: s.attempts.IsRandom,
-		IsOpenAccess: s.isOpenAccess, IsLast: s.rounds == len(rounds), Suspects: len(l.repeated),
+		IsOpenAccess: s.isOpenAccess, IsLast: s.hasHadLastRound(), Suspects: len(l.repeated),
 	}
 
 	for _, other := range l.repeated {
