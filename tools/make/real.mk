@@ -42,7 +42,17 @@ client-results: build ## Test the official SDKs, and write docs/results/clients.
 	done
 	$(GO) run ./clients/adapters/results docs/results/clients.md clients/adapters/expectations $(SDKS:%=results/clients/%)
 
+# The commit that a table of results names.
+MEASURED = "$$(git describe --always --exclude '*')$$(git diff --quiet HEAD -- . ':!docs' || echo -dirty)"
+
 DISTS ?=
+RUNS ?= 1
+FLAGS ?=
+.PHONY: gate
+gate: build ## Compare each distribution in the folder DISTS with itself, and write results/gate/table.md: RUNS, FLAGS (20 minutes each)
+	@$(GO) build -C tools -buildvcs=false -o $(BIN)/ ./gate
+	@$(BIN)/gate -dists '$(DISTS)' -runs '$(RUNS)' -commit $(MEASURED) -- $(FLAGS)
+
 CELLS ?=
 JOBS ?= 1
 REPEAT ?=
@@ -51,7 +61,7 @@ OUT ?= results/matrix
 matrix: build ## Run the matrix of deployments on the distributions in the folder DISTS: CELLS, JOBS, REPEAT, OUT; needs Linux (two hours)
 	@$(GO) build -o bin/matrix ./internal/test/matrix/runner
 	@bin/matrix -dists '$(DISTS)' -cells '$(value CELLS)' -jobs '$(JOBS)' -out '$(OUT)' -page docs/results/matrix.md \
-		-commit "$$(git describe --always --exclude '*')$$(git diff --quiet HEAD -- . ':!docs' || echo -dirty)" \
+		-commit $(MEASURED) \
 		$(if $(REPEAT),-repeat) $(if $(DESTRUCTIVE),-destructive)
 
 COVERED ?= 1.4.8 2.5.1 3.2.2
