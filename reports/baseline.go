@@ -63,6 +63,8 @@ type BaselineComparison struct {
 	NotKept int `json:"notKept,omitempty"`
 	// Repeated has the number of usable attempts at each case. Only the repetitions of suspects have it.
 	Repeated map[string]int `json:"repeated,omitempty"`
+	// Races says for each race that was repeated as a suspect how often it has differed from its recording.
+	Races map[string]Frequency `json:"races,omitempty"`
 
 	Differences []Difference `json:"differences,omitempty"`
 }

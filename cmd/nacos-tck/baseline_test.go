@@ -3,6 +3,7 @@ package main
 import (
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -83,6 +84,21 @@ func TestOneCommandGatesABuildAgainstTheOldBuild(t *testing.T) {
 
 	g.Expect(os.Remove(filepath.Join(out, reports.LogFile))).To(Succeed())
 	run(t, "conformance", "--select", "ops.sweep.get-state.v1", "--base", "2.2", "--out", out).check(t, reports.ExitUsage, "no earlier run in")
+}
+
+func TestABuildGetsASecondStartBeforeItIsBlamed(t *testing.T) {
+	t.Parallel()
+	if runtime.GOOS == "windows" {
+		t.Skip("the start command needs sh")
+	}
+
+	starts := filepath.Join(t.TempDir(), "starts")
+	crashed := run(t, "conformance", "--line", "2.5", "--base", "echo start >> "+starts+"; exit 1 # {port}")
+
+	g := NewWithT(t)
+	g.Expect(crashed.code).To(Equal(reports.ExitTarget), crashed.stderr)
+	g.Expect(crashed.stderr).To(ContainSubstring("starting the server once more"))
+	g.Expect(os.ReadFile(starts)).To(BeEquivalentTo("start\nstart\n"))
 }
 
 func TestAWrongBaseIsRefusedBeforeTheRunConnects(t *testing.T) {

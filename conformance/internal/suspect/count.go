@@ -13,6 +13,7 @@ const (
 	changedAnswer  kind = iota // a difference in a case
 	changedAging               // a difference in old data
 	changedVerdict             // a check that no longer applies, or no longer fails
+	failedRaces                // a new failure of the sweep in races, which a baseline has no answers for
 	newFailure
 )
 
@@ -28,6 +29,8 @@ type suspect struct {
 	// values has each value that a difference had on the new build, and symptoms the symptoms of each failure there.
 	values   []string
 	symptoms [][]reports.Symptom
+	// races is empty unless the kind is failedRaces.
+	races []*race
 
 	rounds int
 	// isSampled is true after the first round for its entry, even if that round has repeated only other suspects.
@@ -50,11 +53,16 @@ func ofDifference(d reports.Difference) *suspect {
 	return s
 }
 
-func ofFailure(c reports.CheckResult) *suspect {
-	return &suspect{
+func ofFailure(c reports.CheckResult, baseline *reports.Baseline) *suspect {
+	s := &suspect{
 		Suspect: reports.Suspect{Check: c.ID, Detail: c.Reason},
 		kind:    newFailure, isOpenAccess: c.ShowsOpenAccess(), symptoms: [][]reports.Symptom{c.Observed()},
+		races: racesIn(c, baseline),
 	}
+	if len(s.races) > 0 {
+		s.kind = failedRaces
+	}
+	return s
 }
 
 // isIntermittent reports whether only some attempts of the main run have shown the suspect.
@@ -62,6 +70,11 @@ func (s *suspect) isIntermittent() bool { return s.attempts.Frequency.Shown < s.
 
 // count adds the results of a round. The new build comes first, because the old build counts only for what the new build does too.
 func (s *suspect) count(onNew, onOld []reports.CheckResult) {
+	if s.kind == failedRaces {
+		s.countRaces(onNew, onOld)
+		return
+	}
+
 	for _, c := range onNew {
 		if c.ID == s.Check {
 			s.learn(c)

@@ -104,17 +104,17 @@ func TestProbabilitiesOfWrongDecisions(t *testing.T) {
 	}
 }
 
-func TestTwoRepetitionsOfARaceConfirmNothing(t *testing.T) {
-	race := &suspect{kind: newFailure, rounds: 2, Suspect: reports.Suspect{New: in(2, 2), Old: in(0, 2)}}
+func TestTwoRepetitionsOfAFailureConfirmNothing(t *testing.T) {
+	failure := &suspect{kind: newFailure, rounds: 2, Suspect: reports.Suspect{New: in(2, 2), Old: in(0, 2)}}
 	list := NewList(nil, true)
-	if found := Decide(list.evidenceOf(race)); found != Open {
+	if found := Decide(list.evidenceOf(failure)); found != Open {
 		t.Errorf("expected a third round, found %q", found)
 	}
 
-	race.rounds++
-	race.New = in(2, 3)
-	race.Old = in(0, 3)
-	if found := Decide(list.evidenceOf(race)); found != reports.DecisionNotReproduced {
+	failure.rounds++
+	failure.New = in(2, 3)
+	failure.Old = in(0, 3)
+	if found := Decide(list.evidenceOf(failure)); found != reports.DecisionNotReproduced {
 		t.Errorf("expected a cleared suspect, found %q", found)
 	}
 }

@@ -11,7 +11,7 @@ const sampleSize = 4
 
 // Round says what to repeat on each build.
 type Round struct {
-	// Cases has the ids of cases by their check. A check without cases is repeated whole.
+	// Cases has the ids of cases, or the names of races, by their check. A check without cases is repeated whole.
 	Cases map[string][]string
 	// Times is the number of repetitions, and SequentialTimes that number for scenarios that must run one after the other.
 	Times, SequentialTimes int
@@ -20,7 +20,7 @@ type Round struct {
 // rounds has the sizes of the rounds that a suspect can get.
 var rounds = []Round{{Times: 8, SequentialTimes: 3}, {Times: 16, SequentialTimes: 6}, {Times: 1, SequentialTimes: 1}}
 
-// hasHadLastRound gives the third round only to a failure that has shown in both of its two repetitions. Races do that by chance.
+// hasHadLastRound gives the third round only to a failure that has shown in both of its two repetitions. Chance does that too often.
 func (s *suspect) hasHadLastRound() bool {
 	needsThird := s.kind == newFailure && s.New == reports.Frequency{Shown: 2, Of: 2}
 	return s.rounds == len(rounds) || (s.rounds == len(rounds)-1 && !needsThird)
@@ -69,6 +69,9 @@ func casesOf(suspects []*suspect) map[string][]string {
 		if s.kind == changedAnswer {
 			ids = append(ids, s.Case)
 		}
+		for _, r := range s.races {
+			ids = append(ids, r.name)
+		}
 		cases[s.Check] = ids
 	}
 	return cases
@@ -82,7 +85,7 @@ func (l *List) entriesOf(run *reports.Run) (entries [][]*suspect) {
 			members = append(members, l.add(ofDifference(d)))
 		}
 		for _, c := range e.Checks {
-			members = append(members, l.add(ofFailure(c)))
+			members = append(members, l.add(ofFailure(c, l.baseline)))
 		}
 		entries = append(entries, members)
 	}
@@ -90,7 +93,7 @@ func (l *List) entriesOf(run *reports.Run) (entries [][]*suspect) {
 	// A slow run of the baseline does not excuse a failure.
 	for _, c := range run.Checks {
 		if l.isFailureWithoutBaseline(c) {
-			entries = append(entries, []*suspect{l.add(ofFailure(c))})
+			entries = append(entries, []*suspect{l.add(ofFailure(c, l.baseline))})
 		}
 	}
 	return entries
@@ -156,7 +159,7 @@ func (l *List) Count(onNew, onOld []reports.CheckResult) {
 
 func (l *List) evidenceOf(s *suspect) Evidence {
 	e := Evidence{
-		New: s.New, Old: s.Old, IsOldStored: !l.hasBase, MayVary: s.attempts.MayVary, IsRandom: s.attempts.IsRandom,
+		New: s.New, Old: s.Old, IsOldStored: !l.hasBase, MayVary: s.attempts.MayVary || s.kind == failedRaces, IsRandom: s.attempts.IsRandom,
 		IsOpenAccess: s.isOpenAccess, IsLast: s.hasHadLastRound(), Suspects: len(l.repeated),
 	}
 
@@ -174,7 +177,7 @@ func (l *List) stored(s *suspect) reports.Frequency {
 	switch {
 	case s.kind == changedAnswer:
 		return reports.Frequency{Of: 2}
-	case s.kind == newFailure && l.baseline.Verdicts[s.Check] == reports.Inconclusive:
+	case s.Case == "" && l.baseline.Verdicts[s.Check] == reports.Inconclusive:
 		return reports.Frequency{}
 	}
 	return reports.Frequency{Of: 1}

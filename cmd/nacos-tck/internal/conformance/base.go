@@ -72,7 +72,7 @@ func (f *conformanceFlags) testBase(c *cobra.Command, o conformance.Options, nee
 
 	var run *reports.Run
 	o.Keep = conformance.NewBaseline()
-	err := f.old.Use(c, needs, func(servers *target.Servers) error {
+	err := f.use(c, f.old, needs, func(servers *target.Servers) error {
 		o.Source = f.limited(servers.Source, needs)
 		if f.old.IsOwned() {
 			o.Fresh = f.starter(f.old.Spec, needs, "again", sync.OnceValue(servers.Close))
@@ -93,6 +93,21 @@ func (f *conformanceFlags) testBase(c *cobra.Command, o conformance.Options, nee
 		cli.Notifier(c)("the old build: " + note)
 	}
 	return o.Keep, f.saveBase(run, o.Keep, needs.LogDir)
+}
+
+// use is TargetFlags.Use. With --base, a build gets a second start before it is blamed, because some servers crash by chance as they start.
+func (f *conformanceFlags) use(c *cobra.Command, build *cli.TargetFlags, needs target.Options, run func(*target.Servers) error) error {
+	hasStarted := false
+	err := build.Use(c, needs, func(servers *target.Servers) error {
+		hasStarted = true
+		return run(servers)
+	})
+	if hasStarted || f.old == nil || !build.IsOwned() || exit.Code(err) != reports.ExitTarget {
+		return err
+	}
+
+	cli.Notifier(c)("warning: starting the server once more, after this error: " + f.target.Hide(err.Error()))
+	return build.Use(c, needs, run)
 }
 
 // createBaseDir refuses a directory with results, which can be the user's only baseline.

@@ -59,8 +59,8 @@ Without a target, the built-in reference server is tested. A run with --target t
 tested if --user names an administrator.
 
 A run writes to the server, so do not point it at production. It uses unique names and removes what it creates. Only the
-history of its configurations stays; --label '!leaves:history' leaves those checks out. Checks that change the whole
-server add up to three minutes, and run only with --destructive or on a server that nacos-tck started.
+history of its configurations and some rows for quotas stay; --label '!leaves:history' leaves those checks out. Checks
+that change the whole server add up to three minutes, and need --destructive or a server that nacos-tck started.
 
 ` + help.ExitCodes,
 		Example: `  nacos-tck conformance --target http://127.0.0.1:8848 --out results
@@ -148,7 +148,7 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 		}
 	}
 
-	return f.tested.Use(c, needs, func(servers *target.Servers) error {
+	return f.use(c, &f.tested, needs, func(servers *target.Servers) error {
 		o.Source = f.limited(servers.Source, needs)
 		f.addBuilds(&o, servers, needs)
 

@@ -69,6 +69,7 @@ operations:
     routes: {v1: POST /v1/auth/users/admin, v1-short: POST /v1/auth/admin, v3: POST /v3/auth/user/admin}
     parameters: [password]
     changesServer: true
+    sharesValue: true # only the first request to a server can succeed
   - name: delete-user
     access: admin
     item: user

@@ -34,6 +34,9 @@ type Round struct {
 
 // IsSuspect reports whether the run repeats the case as a suspect.
 func (o *Oracle) IsSuspect(c *testcase.Case) bool {
+	if !c.HasWholeAnswers() { // such a case is known by its symptom, which has only the name
+		return slices.Contains(o.Round.Cases[c.Check()], c.Name)
+	}
 	return slices.Contains(o.Round.Cases[c.Check()], c.ID())
 }
 

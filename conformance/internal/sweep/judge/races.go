@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // withUndisputedFacts returns the recorded effects of a race, with the found value for each property on which its orders do not disagree.
@@ -51,4 +53,24 @@ func isDisputed(recorded []view.Observation, read int, path string) bool {
 		}
 	}
 	return len(values) > 1
+}
+
+// CountRaces adds the suspects among the races to the comparisons of their checks. It counts the cases for the wording in the same way.
+func (res *Results) CountRaces(cases []*testcase.Case, byCheck map[string]*reports.BaselineComparison) {
+	for _, c := range cases {
+		if c.HasWholeAnswers() || !res.oracle.IsSuspect(c) {
+			continue
+		}
+
+		if byCheck[c.Check()] == nil {
+			byCheck[c.Check()] = &reports.BaselineComparison{}
+		}
+		comparison := byCheck[c.Check()]
+		if comparison.Races == nil {
+			comparison.Races = map[string]reports.Frequency{}
+		}
+
+		differing := slices.DeleteFunc(slices.Clone(res.Attempts[c]), AttemptResult.isAsExpected)
+		comparison.Races[c.Name] = reports.Frequency{Shown: len(differing), Of: len(res.Attempts[c])}
+	}
 }

@@ -69,6 +69,8 @@ func (col *Collector) writeComparisons(cases []*testcase.Case, rec *engine.Recor
 	}
 
 	comparisons := col.results.Comparisons(cases)
+	col.results.CountRaces(cases, comparisons)
+
 	for _, check := range slices.Sorted(maps.Keys(comparisons)) {
 		if old != nil || comparisons[check].NotKept > 0 {
 			rec.Fact(judge.ComparedEvent(check), comparisons[check])
