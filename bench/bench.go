@@ -13,6 +13,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/audit"
 	"github.com/nacos-tck/nacos-tck/bench/internal/threshold"
+	"github.com/nacos-tck/nacos-tck/bench/internal/work"
 	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/operation"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
@@ -123,6 +124,7 @@ func measure(ctx context.Context, o Options) (*result.Run, error) {
 		case <-ctx.Done():
 		}
 	}
+	counter := work.Start(ctx, o.Source, o.Meter, session)
 	reopened := session.Reopened()
 	pushes := session.Pushes()
 	unanswered := session.Unanswered()
@@ -135,6 +137,8 @@ func measure(ctx context.Context, o Options) (*result.Run, error) {
 	run.Reconnections = session.Reopened() - reopened
 	run.Pushes = session.Pushes() - pushes
 	run.Unanswered = session.Unanswered() - unanswered
+	counter.Take(ctx, run)
+	counter.Finish(ctx, run)
 	if run.Stop == nil {
 		run.ReadBack = readBack.Finish()
 	} else {

@@ -54,6 +54,7 @@ var slowServers = []changedServer{
 	{name: "frozen-lists-http", fault: of("query/http", cache(time.Hour)), cause: "instances/http: lost"},
 	{name: "stale-lists-grpc", fault: of("query/grpc", cache(time.Minute)), cause: "instances/grpc: lost"},
 	{name: "stale-configurations", fault: of("get-config/", cache(time.Minute)), cause: "configurations/grpc: lost"},
+	{name: "long-answers", fault: of("query/http", pad), cause: "Bytes sent to clients"},
 	{name: "wasted-cpu", fault: func(c *call) { c.spend(time.Millisecond, 0) }, cause: "CPU time of the server", needsMeter: true},
 	{name: "leak", fault: func(c *call) { c.spend(0, 512<<10) }, cause: "Memory of the server", needsMeter: true},
 }
@@ -103,6 +104,12 @@ func hangUp(*call)                         { panic(http.ErrAbortHandler) }
 func closeAfterAnswer(c *call) {
 	c.answer = c.forward()
 	c.answer.Header().Set("Connection", "close")
+}
+
+func pad(c *call) {
+	c.answer = c.forward()
+	c.answer.Header().Del("Content-Length")
+	c.answer.Body.WriteString(strings.Repeat(" ", 2000))
 }
 
 var versionInMetadata = regexp.MustCompile(`("nacos-tck-version":")\d`)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/internal/threshold"
+	"github.com/nacos-tck/nacos-tck/bench/internal/work"
 	"github.com/nacos-tck/nacos-tck/bench/load"
 	"github.com/nacos-tck/nacos-tck/bench/operation"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
@@ -127,19 +128,31 @@ func (both sides) runTurns(ctx context.Context, isEnough func(turns int) bool) e
 		s.isMeasured = true
 		s.unanswered = s.session.Unanswered()
 	}
+	both.atOnce(func(s *side) { s.counter = work.Start(ctx, s.Source, s.Meter, s.session) })
 
 	for turn := 0; turn == 0 || !isEnough(turn); turn++ {
 		first := turn % 2 // each server equally often
 		if err := runTurn(ctx, both[first], both[1-first]); err != nil {
 			return err
 		}
+		both.atOnce(func(s *side) { s.counter.Take(ctx, s.lastTurn()) })
 	}
+	both.atOnce(func(s *side) { s.counter.Finish(ctx, s.lastTurn()) })
 
 	for _, s := range both {
-		last := s.runs[len(s.runs)-1]
+		last := s.lastTurn()
 		last.ReadBack = result.AddReadBack(last.ReadBack, s.readBack.Finish()...)
 	}
 	return nil
+}
+
+// atOnce reads both servers at the same time, so that their timers have run equally long.
+func (both sides) atOnce(read func(*side)) {
+	var reading sync.WaitGroup
+	for _, s := range both {
+		reading.Go(func() { read(s) })
+	}
+	reading.Wait()
 }
 
 // onlySecondFailed reports whether the second server is worse because it has stopped answering. Nothing else can be said after an early end.
@@ -159,6 +172,7 @@ type side struct {
 	session    *operation.Session
 	operations []operation.Operation
 	readBack   *operation.ReadBack
+	counter    *work.Counter
 	isMeasured bool             // false during a warm-up
 	unanswered int64            // before the current turn
 	earlier    map[string]int64 // the number of requests of each operation before the current turn
@@ -176,6 +190,8 @@ func (s *side) failure(err error) error {
 	}
 	return err
 }
+
+func (s *side) lastTurn() *result.Run { return s.runs[len(s.runs)-1] }
 
 func (s *side) newTurn() *test {
 	operations := slices.Clone(s.operations)

@@ -15,6 +15,8 @@ func (t trial) advice(f Figure) (text string, setLacksTime bool) {
 	switch {
 	case f.kind == memory:
 		return "the servers may differ in age: let nacos-tck start both, for tests of equal length", false
+	case f.kind == work:
+		return "probably more work than before: give a longer --duration", false
 	case f.kind == cpu && !t.hasOneGenerator():
 		return "the results are of different versions of nacos-tck, so the speed of the machine is not known: measure the old server again", false
 	case certainlyGrown && t.disturbed:

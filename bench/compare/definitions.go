@@ -22,6 +22,7 @@ const (
 	operationStalls kind = "stalls of an operation"
 	memory          kind = "memory"
 	capacity        kind = "capacity"
+	work            kind = "work"
 	traffic         kind = "traffic" // only shown
 	control         kind = "control" // only shown
 )
@@ -34,6 +35,8 @@ type definition struct {
 	name      string
 	kind      kind
 	operation string
+	// work is only set for the kind work.
+	work result.WorkKind
 	// value returns the figure in an interval, or 0 if it is not known there.
 	value func(interval) float64
 
@@ -74,6 +77,7 @@ func definitionsFor(run *result.Run) []definition {
 		{name: "Memory of the server in MiB", kind: memory, value: interval.serverMemoryMiB},
 		unansweredRequests(),
 	}
+	all = append(all, workDefinitions()...)
 	for _, operation := range run.Operations {
 		all = append(all, definitionsForOperation(operation.Name)...)
 	}
@@ -82,7 +86,6 @@ func definitionsFor(run *result.Run) []definition {
 	}
 	all = append(all,
 		definition{name: "Bytes sent and received per request", kind: traffic, value: interval.bytesPerRequest},
-		definition{name: "Pushes per request", kind: traffic, value: interval.pushesPerRequest},
 		generatorCPU,
 	)
 	return slices.DeleteFunc(all, func(d definition) bool { return d.isMeaninglessFor(run) })
@@ -179,9 +182,11 @@ type Value struct {
 	Value float64
 	// Control is true for a figure of the load generator.
 	Control bool
+	// Optional is true for a figure that only some results of equal tests may have.
+	Optional bool
 }
 
-// OfRun returns the figures of a result that are known. Only those that count failures can be 0.
+// OfRun returns the figures of a result that are known. Only those that count failures or work can be 0.
 func OfRun(r *result.Run) []Value {
 	if r.Capacity != nil {
 		return []Value{{Name: capacityName, Value: float64(r.Capacity.Applications)}}
@@ -194,14 +199,17 @@ func OfRun(r *result.Run) []Value {
 		}
 		value := d.value(wholeTest(r, d.operation))
 		if value > 0 || d.hadOccasionForEvents(r) {
-			values = append(values, Value{Name: d.name, Value: value, Control: d.kind == control})
+			values = append(values, Value{Name: d.name, Value: value, Control: d.kind == control, Optional: d.kind == work})
 		}
 	}
 	return values
 }
 
-// hadOccasionForEvents reports whether a value of 0 means "no bad events", and not "unknown".
+// hadOccasionForEvents reports whether a value of 0 means "no events", and not "unknown".
 func (d definition) hadOccasionForEvents(run *result.Run) bool {
+	if d.kind == work {
+		return amountOf(run, d.work).IsKnown()
+	}
 	if d.kind != failures {
 		return false
 	}

@@ -24,9 +24,11 @@
 //     changed at all, but whether it has changed by more than a noise factor (noise.go). In separate tests, the change is also
 //     estimated for an equally fast machine (machine.go).
 //  5. Failures, stalls and memory have rules of their own, because their mean says little (failures.go, stalls.go, memory.go).
+//     So has the work per request, such as pushes, which can be 0 and comes in bursts (work.go, work_noise.go).
 //  6. Each figure now has a verdict. It is worse or better if the change is both significant and large enough. It is the same if
 //     the confidence interval rules a regression out. Otherwise it is unresolved.
-//  7. The verdicts of the figures give the outcome (verdict.go), and sentences that explain it (reasons.go).
+//  7. The verdicts of the figures give the outcome (verdict.go), and sentences that explain it (reasons.go). These also name
+//     clear changes that are too small for a verdict (tolerated.go).
 //
 // The last step treats the two possible errors differently. Any figure that is worse makes the outcome [Worse], even if there
 // are doubts. To pass as [Same] or [Better], a server needs much more: no doubts, a resolved verdict for each main figure (CPU

@@ -3,6 +3,8 @@ package compare
 import (
 	"fmt"
 	"math"
+
+	"github.com/nacos-tck/nacos-tck/bench/result"
 )
 
 // Figure is one measured quantity of the old and the new server. Smaller is better, except for a capacity.
@@ -22,6 +24,12 @@ type Figure struct {
 	Verdict Outcome
 
 	kind kind
+	// work is only set for the kind work.
+	work result.WorkKind
+	// scenario begins the name of a figure of a Set.
+	scenario string
+	// tolerated is true for a clear change within the allowed regression.
+	tolerated bool
 	// position is the place of the figure in a table.
 	position int
 	// ofOneOperation is false for a figure of all requests together.

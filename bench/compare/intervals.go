@@ -31,10 +31,6 @@ func (i interval) msBetweenAnswers() float64 {
 }
 func (i interval) bytesPerRequest() float64 { return i.run.Total.Sent + i.run.Total.Received }
 
-func (i interval) pushesPerRequest() float64 {
-	return divideOrZero(float64(i.run.Pushes), float64(i.run.Total.OK))
-}
-
 // sendDelayMs is the mean time between the planned moment of a request and the moment when it was sent.
 func (i interval) sendDelayMs() float64 { return i.Response.Mean - i.Service.Mean }
 

@@ -6,8 +6,11 @@ import (
 	"strings"
 )
 
-// Reasons explain the outcome: the doubts, or the figures that are worse, or what is ruled out and what is not.
-func (c Comparison) Reasons() []string { return slices.Concat(c.reasonsOfOutcome(), c.notes) }
+// Reasons explain the outcome: the doubts, or the figures that are worse, or what is ruled out and what is not. Clear changes
+// within the allowed regression follow.
+func (c Comparison) Reasons() []string {
+	return slices.Concat(c.reasonsOfOutcome(), c.describeToleratedChanges(), c.notes)
+}
 
 // WithNotes returns the comparison with further sentences at the end of its reasons, each of them once.
 func (c Comparison) WithNotes(notes ...string) Comparison {
@@ -61,6 +64,7 @@ func (c Comparison) describePass() []string {
 			lines = append(lines, fmt.Sprintf("%s: %s", f.kind, f.differenceOnBothMachines()))
 		}
 	}
+	lines = append(lines, c.describeComparedWork()...)
 	for _, f := range c.leastCertainFigures() {
 		lines = append(lines, fmt.Sprintf("could have gone unseen: %s: %s", f.inUsualUnit().Name, describeUpperBound(f)))
 	}

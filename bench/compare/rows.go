@@ -17,12 +17,21 @@ type Row struct {
 	Verdict Outcome
 	// Reason says why the figure is unresolved.
 	Reason string
+	// Tolerated is "higher" or "lower" for a clear change within the allowed regression.
+	Tolerated string
+	// Scenario begins the name of a figure of a Set.
+	Scenario string
+	// Low and High are as in Figure. Noise is the fraction by which equal servers can differ, 0 if the rule has no such limit.
+	Low, High, Noise float64
 
 	main bool
 }
 
-// Outcome returns the verdict with its reason.
+// Outcome returns the verdict with its reason, or the direction of a tolerated change.
 func (r Row) Outcome() string {
+	if r.Tolerated != "" {
+		return r.Tolerated + ", within the tolerance"
+	}
 	if r.Reason == "" {
 		return string(r.Verdict)
 	}
@@ -38,18 +47,23 @@ func (c Comparison) Rows() []Row {
 		shown := f.inUsualUnit()
 		rows = append(rows, Row{
 			Name: shown.Name, Old: shown.Old, New: shown.New, Change: shown.Difference(),
-			Verdict: f.Verdict, Reason: f.whyUnresolved(), main: f.isMainRow(),
+			Verdict: f.Verdict, Reason: f.whyUnresolved(), Tolerated: f.toleratedDirection(), main: f.isMainRow(),
+			Scenario: f.scenario, Low: shown.Low, High: shown.High, Noise: max(0, f.noiseFactor-1),
 		})
 	}
 	return rows
 }
 
-// MainRows returns the rows that decided the verdict, and the throughput, latency, CPU time and memory of all requests together.
+// MainRows returns the rows that decided the verdict or have clearly changed, and the throughput, latency, CPU time and memory of
+// all requests together.
 func (c Comparison) MainRows() []Row {
 	return slices.DeleteFunc(c.Rows(), func(r Row) bool { return !r.main })
 }
 
 func (f Figure) isMainRow() bool {
+	if f.tolerated || (f.kind == work && f.Verdict == Better) {
+		return true
+	}
 	if f.inSet {
 		return f.leadsScenario || f.Verdict == Worse || (f.Verdict == Better && f.kind == median) || f.preventsPass()
 	}
@@ -83,7 +97,7 @@ func (f Figure) whyUnresolved() string {
 	}
 	adjusted := f.onEqualMachine()
 	switch {
-	case f.kind == failures:
+	case f.kind == failures || (f.kind == work && f.Old == 0):
 		return "too few events"
 	case !f.hasInterval() || f.noiseFactor == 0:
 		return "one value of each server"

@@ -36,16 +36,19 @@ func (s *Set) Compare(first, second []*result.Run) Comparison {
 }
 
 // IsClear reports whether a scenario needs no more turns. It needs more while one operation may be slower, because the other operations
-// hide that in the figures of all requests.
+// hide that in the figures of all requests, and while the work per request may have grown.
 func (s *Set) IsClear(first, second []*result.Run) bool {
 	c := s.Compare(first, second)
-	maybeSlower := func(f Figure) bool { return f.kind == median && f.Verdict == Unresolved && f.Low > 0 }
+	maybeSlower := func(f Figure) bool {
+		return (f.kind == median && f.Verdict == Unresolved && f.Low > 0) || (f.kind == work && f.stillGrowing)
+	}
 
 	return c.Outcome() == Worse || (c.Outcome() != Unresolved && !slices.ContainsFunc(c.Figures, maybeSlower))
 }
 
 // Add adds the result of Compare for a scenario.
 func (s *Set) Add(name string, c Comparison) {
+	s.joined = s.joined.WithNotes(c.notes...)
 	all := &s.joined
 	all.maxRegression = c.maxRegression
 	all.latencyResolutionMs = c.latencyResolutionMs
@@ -64,6 +67,7 @@ func (s *Set) Add(name string, c Comparison) {
 	for i, f := range figures {
 		f.Name = name + ": " + f.Name
 		f.position = len(all.Figures)
+		f.scenario = name
 		f.inSet = true
 		f.leadsScenario = i == leading
 		all.Figures = append(all.Figures, f)
@@ -104,6 +108,7 @@ func (c Comparison) describeSetPass() []string {
 	}
 
 	lines := []string{fmt.Sprintf("a regression above %.4g %% is ruled out in each of %d scenarios, for: %s", 100*c.maxRegression, c.scenarios, decides)}
+	lines = append(lines, c.describeComparedWork()...)
 	for _, f := range c.leastCertainFigures() {
 		if f.kind == median {
 			lines = append(lines, fmt.Sprintf("could have gone unseen: %s: %s", f.Name, describeUpperBound(f)))

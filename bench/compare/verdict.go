@@ -50,6 +50,7 @@ func (t trial) compare(doubts []string) Comparison {
 		definitions := t.definitions()
 		t.testedFigures = countTested(definitions)
 		c.Figures = t.compareFigures(definitions)
+		c.notes = t.notesAboutWork()
 	}
 	sortDecidingFirst(c.Figures)
 	if c.Outcome() == Worse {
@@ -79,11 +80,11 @@ func (t trial) definitions() []definition {
 }
 
 // countTested returns the number of figures for Bonferroni's correction. The stalls of single operations do not count, because
-// they have no p-value.
+// they have no p-value. The figures of work have their own correction.
 func countTested(definitions []definition) int {
 	count := 0
 	for _, d := range definitions {
-		if d.kind != operationStalls {
+		if d.kind != operationStalls && d.kind != work {
 			count++
 		}
 	}
@@ -112,6 +113,7 @@ func (t trial) compareFigures(definitions []definition) []Figure {
 			// A single operation can have too few requests to rule a regression out.
 			f.main = !f.ofOneOperation && !t.mayStayUnresolved(f, figures)
 		}
+		f.tolerated = t.isToleratedChange(f)
 		figures = append(figures, f)
 	}
 	return figures
@@ -129,6 +131,7 @@ func (t trial) compareFigure(d definition) (f Figure, known bool) {
 	f, known = t.applyRule(d)
 	f.Name = d.name
 	f.kind = d.kind
+	f.work = d.work
 	f.ofOneOperation = d.operation != allOperations
 	f.Control = d.kind == control
 	if d.kind == control || d.kind == traffic {
@@ -146,6 +149,8 @@ func (t trial) applyRule(d definition) (f Figure, known bool) {
 	switch {
 	case d.kind == failures:
 		return t.compareFailures(d)
+	case d.kind == work:
+		return t.compareWork(d)
 	case d.kind == operationStalls:
 		return t.compareOperationStalls(d)
 	case d.kind == stalls && hasOneValue:

@@ -52,7 +52,12 @@ type Figure struct {
 	First  float64   `json:"first"`
 	Now    float64   `json:"now"`
 	Values []float64 `json:"values"`
+	// Missing has the indexes of the results that lack the figure, such as results of earlier releases. Their values are 0.
+	Missing []int `json:"missing,omitempty"`
 }
+
+// Known returns the values of the results that have the figure.
+func (f Figure) Known() []float64 { return without(f.Values, f.Missing) }
 
 // Difference describes the change from First to Now.
 func (f Figure) Difference() string { return difference(f.First, f.Now) }
@@ -126,7 +131,9 @@ func (s *Series) Summary(acceptedUntil time.Time) Summary {
 		sum.Results = append(sum.Results, pointOf(r))
 	}
 	for _, t := range s.Trends() {
-		figure := Figure{Name: t.Name, Control: t.Control, First: median(t.Values), Now: median(t.Values), Values: t.Values}
+		figure := Figure{Name: t.Name, Control: t.Control, Values: t.Values, Missing: t.Missing}
+		figure.First = median(figure.Known())
+		figure.Now = figure.First
 		if n := len(t.Changes); n > 0 {
 			figure.First = t.Changes[0].Old
 			figure.Now = t.Changes[n-1].New

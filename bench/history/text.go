@@ -51,7 +51,7 @@ func (s Summary) write(b *strings.Builder) {
 	fmt.Fprintln(table, "first\tnow\tchange\ttrend\t")
 	for _, f := range s.Figures {
 		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n",
-			result.Milliseconds(f.First), result.Milliseconds(f.Now), f.Difference(), curve(f.Values), f.Name)
+			result.Milliseconds(f.First), result.Milliseconds(f.Now), f.Difference(), curve(f.Known()), f.Name)
 	}
 	table.Flush()
 	fmt.Fprintf(b, "\n%s\n\n", strings.Join(s.Lines(), "\n"))

@@ -15,6 +15,8 @@ type Trend struct {
 	// Control is true for a figure of the load generator.
 	Control bool
 	Values  []float64
+	// Missing is as in Figure.
+	Missing []int
 	Changes []Change
 }
 
@@ -33,36 +35,75 @@ type Change struct {
 // Ratio returns the change as a fraction of the old value: 0.1 for 10 % more.
 func (c Change) Ratio() float64 { return c.New/c.Old - 1 }
 
-// Trends returns the figures that all results have.
+// Trends returns the figures that all results have, and the work per request that any result has.
 func (s *Series) Trends() []Trend {
-	trends := s.commonFigures()
+	trends := s.figures()
 	for i, trend := range trends {
-		// The change points cut the results into periods in which the figure stayed the same.
-		bounds := slices.Concat([]int{0}, changePoints(trend.Values), []int{len(s.Runs)})
-		for next := 2; next < len(bounds); next++ {
-			around := periods{start: bounds[next-2], change: bounds[next-1], end: bounds[next]}
-			trends[i].Changes = append(trends[i].Changes, s.describeChange(trend, around, trends))
+		if len(trend.Missing) == 0 {
+			trends[i].Changes = s.changesOf(trend, trends)
+			continue
+		}
+
+		part := Series{Runs: without(s.Runs, trend.Missing)}
+		trend.Values = without(trend.Values, trend.Missing)
+		trends[i].Changes = part.changesOf(trend, part.figures())
+	}
+	return trends
+}
+
+// changesOf needs a trend that all results have.
+func (s *Series) changesOf(trend Trend, all []Trend) (changes []Change) {
+	// The change points cut the results into periods in which the figure stayed the same.
+	bounds := slices.Concat([]int{0}, changePoints(trend.Values), []int{len(s.Runs)})
+	for next := 2; next < len(bounds); next++ {
+		around := periods{start: bounds[next-2], change: bounds[next-1], end: bounds[next]}
+		changes = append(changes, s.describeChange(trend, around, all))
+	}
+	return changes
+}
+
+// figures returns the trends without their changes. It leaves out figures that are always 0.
+func (s *Series) figures() (trends []Trend) {
+	var figures []compare.Value
+	values := map[string]map[int]float64{} // by the name of the figure and the index of the result
+	for i, run := range s.Runs {
+		for _, figure := range compare.OfRun(run) {
+			if values[figure.Name] == nil {
+				values[figure.Name] = map[int]float64{}
+				figures = append(figures, figure)
+			}
+			values[figure.Name][i] = figure.Value
+		}
+	}
+
+	for _, figure := range figures {
+		if len(values[figure.Name]) < len(s.Runs) && !figure.Optional {
+			continue
+		}
+
+		trend := Trend{Name: figure.Name, Control: figure.Control}
+		for i := range s.Runs {
+			value, isKnown := values[figure.Name][i]
+			trend.Values = append(trend.Values, value)
+			if !isKnown {
+				trend.Missing = append(trend.Missing, i)
+			}
+		}
+		if slices.Max(trend.Values) > 0 {
+			trends = append(trends, trend)
 		}
 	}
 	return trends
 }
 
-// commonFigures returns the trends without their changes. It leaves out figures that some result lacks, or that are always 0.
-func (s *Series) commonFigures() []Trend {
-	valuesByName := map[string][]float64{}
-	for _, run := range s.Runs {
-		for _, figure := range compare.OfRun(run) {
-			valuesByName[figure.Name] = append(valuesByName[figure.Name], figure.Value)
+// without returns the elements whose indexes are not in a sorted list.
+func without[T any](all []T, indexes []int) (kept []T) {
+	for i, element := range all {
+		if _, isListed := slices.BinarySearch(indexes, i); !isListed {
+			kept = append(kept, element)
 		}
 	}
-	var trends []Trend
-	for _, figure := range compare.OfRun(s.Runs[0]) {
-		values := valuesByName[figure.Name]
-		if len(values) == len(s.Runs) && slices.Max(values) > 0 {
-			trends = append(trends, Trend{Name: figure.Name, Control: figure.Control, Values: values})
-		}
-	}
-	return trends
+	return kept
 }
 
 // periods are the results on both sides of a change, as indexes: from start to change, and from change to end.

@@ -45,6 +45,7 @@ func Results(parts []Part, histograms string) (*result.Run, error) {
 	merged.Total, merged.Operations = recorder.Totals()
 	merged.Seconds = recorder.Seconds()
 	merged.Server = server(parts, merged.Total.Counts)
+	merged.Work = work(parts, merged.Total.OK)
 	merged.Cleanup = cleanup(parts)
 	checkStarts(merged, parts)
 	checkTargets(merged, parts)
@@ -142,6 +143,30 @@ func server(parts []Part, all result.Counts) *result.Server {
 		}
 	}
 	return nil
+}
+
+// work adds up what the clients of all parts got. The other counts of a common server already include the requests of all parts.
+func work(parts []Part, requests int64) result.Work {
+	all := result.Work{}
+	for _, p := range parts {
+		if p.Run.Work == nil {
+			return nil
+		}
+
+		for kind, amount := range p.Run.Work {
+			isOfClients := kind == result.Pushes || kind == result.SentBytes
+			if !amount.IsKnown() || (!isOfClients && p.Run.Target.Own) {
+				continue
+			}
+
+			if isOfClients {
+				amount.Total += all[kind].Total
+			}
+			amount.Requests = requests
+			all[kind] = amount
+		}
+	}
+	return all
 }
 
 // checkStarts changes the verdict if the parts did not run together: their rates then do not add up.

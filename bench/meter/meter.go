@@ -23,4 +23,6 @@ type Meter struct {
 	// Remote is true unless the server is known to share the processors of this machine.
 	Remote bool
 	Read   func(context.Context) (Usage, error)
+	// Processes returns the ids of the measured processes. It is nil for other sources.
+	Processes func() []int
 }

@@ -55,7 +55,7 @@ func ProcessGroup(group int) *Meter {
 }
 
 func processes(leader int, ids []int) *Meter {
-	return &Meter{Source: "process", Read: func(context.Context) (u Usage, err error) {
+	return &Meter{Source: "process", Processes: func() []int { return ids }, Read: func(context.Context) (u Usage, err error) {
 		for _, id := range ids {
 			if fields := statistics(id); len(fields) > pages {
 				u.CPU += max(ticks(fields, user, system), exactTime(id))
@@ -82,27 +82,44 @@ func Supervised(root int) *Meter {
 func Below(supervisors ...int) *Meter { return below(func(map[int][]int) []int { return supervisors }) }
 
 func below(supervisors func(children map[int][]int) []int) *Meter {
-	return &Meter{Source: "process", Read: func(context.Context) (u Usage, _ error) {
-		all := map[int][]string{}
-		children := map[int][]int{}
-		for _, id := range allProcesses() {
-			if fields := statistics(id); len(fields) > pages {
-				parent, _ := strconv.Atoi(fields[parentField])
-				all[id] = fields
-				children[parent] = append(children[parent], id)
-			}
+	return &Meter{
+		Source: "process",
+		Read: func(context.Context) (Usage, error) {
+			u, _ := readBelow(supervisors)
+			return u, nil
+		},
+		Processes: func() []int {
+			_, ids := readBelow(supervisors)
+			return ids
+		},
+	}
+}
+
+func readBelow(supervisors func(children map[int][]int) []int) (u Usage, ids []int) {
+	all := map[int][]string{}
+	children := map[int][]int{}
+	for _, id := range allProcesses() {
+		if fields := statistics(id); len(fields) > pages {
+			parent, _ := strconv.Atoi(fields[parentField])
+			all[id] = fields
+			children[parent] = append(children[parent], id)
 		}
-		var below []int
-		for _, supervisor := range supervisors(children) {
-			u.CPU += ticks(all[supervisor], childUser, childSystem)
-			below = append(below, children[supervisor]...)
-		}
-		for ; len(below) > 0; below = append(below[1:], children[below[0]]...) {
-			u.CPU += max(ticks(all[below[0]], user, system), exactTime(below[0])) + ticks(all[below[0]], childUser, childSystem)
-			u.Memory += resident(all[below[0]])
-		}
-		return u, nil
-	}}
+	}
+
+	var waiting []int
+	for _, supervisor := range supervisors(children) {
+		u.CPU += ticks(all[supervisor], childUser, childSystem)
+		waiting = append(waiting, children[supervisor]...)
+	}
+
+	for ; len(waiting) > 0; waiting = waiting[1:] {
+		id := waiting[0]
+		u.CPU += max(ticks(all[id], user, system), exactTime(id)) + ticks(all[id], childUser, childSystem)
+		u.Memory += resident(all[id])
+		ids = append(ids, id)
+		waiting = append(waiting, children[id]...)
+	}
+	return u, ids
 }
 
 func resident(fields []string) int64 {

@@ -75,6 +75,7 @@ func (s *Session) connect(ctx context.Context, number int, received func(wire.St
 		o.Received = func(m wire.StreamMessage) {
 			if m.End == "" {
 				s.pushes.Add(1)
+				s.pushedBytes.Add(int64(len(m.Body)))
 			}
 			if received != nil {
 				received(m)

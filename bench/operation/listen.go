@@ -163,6 +163,7 @@ func (p *poller) request(ctx context.Context, r wire.HTTPRequest) (body string, 
 		return "", err
 	}
 	status, answer, err := p.http.Do(ctx, message)
+	p.pushedBytes.Add(int64(len(answer)))
 	if err == nil && status != http.StatusOK {
 		err = refused(p.api, api.Answer{Status: status, Body: string(answer)})
 	}

@@ -46,6 +46,7 @@ type Session struct {
 	reopened       atomic.Int64
 	clients        atomic.Int64
 	pushes         atomic.Int64
+	pushedBytes    atomic.Int64
 	beats          atomic.Int64 // that the load has sent over HTTP; see keepAlive
 
 	sdk []fixtures.SDKClient
@@ -189,6 +190,9 @@ func (s *Session) Clients() int64 { return s.clients.Load() }
 
 // Pushes returns how many messages the server sent without a request.
 func (s *Session) Pushes() int64 { return s.pushes.Load() }
+
+// PushedBytes returns the size of the bodies of pushes, and of the answers to clients with long polls.
+func (s *Session) PushedBytes() int64 { return s.pushedBytes.Load() }
 
 // Unanswered returns how many requests over HTTP were sent again, because the server had closed their connection without an answer.
 func (s *Session) Unanswered() (all int64) {

@@ -90,21 +90,27 @@ func newTrendChart(s history.Summary, f history.Figure) trendChart {
 	c := trendChart{Figure: f}
 	n := len(f.Values)
 	x := func(index float64) float64 { return left + (right-left)*(index+0.5)/float64(n) }
-	y, ticks := around(slices.Min(f.Values), slices.Max(f.Values))
+	y, ticks := around(slices.Min(f.Known()), slices.Max(f.Known()))
 	for _, v := range ticks {
 		c.YTicks = append(c.YTicks, tick{At: y(v), Label: number(v)})
 	}
 	const labels = 5
 	values := series{values: map[float64]float64{}}
 	for i, v := range f.Values {
-		values.values[float64(i)] = v
-		c.Dots = append(c.Dots, dot{X: x(float64(i)), Y: y(v), Value: v, Result: s.Results[i]})
+		if !slices.Contains(f.Missing, i) {
+			values.values[float64(i)] = v
+			c.Dots = append(c.Dots, dot{X: x(float64(i)), Y: y(v), Value: v, Result: s.Results[i]})
+		}
 		if step := (n + labels - 1) / labels; i%step == step/2 {
 			c.XTicks = append(c.XTicks, tick{At: x(float64(i)), Label: shortName(s.Results[i])})
 		}
 	}
 	c.Path = values.path(x, y)
-	c.Levels = fmt.Sprintf("M%.1f %.1f", left, y(f.First))
+	start := float64(left)
+	if slices.Contains(f.Missing, 0) {
+		start = c.Dots[0].X
+	}
+	c.Levels = fmt.Sprintf("M%.1f %.1f", start, y(f.First))
 	for _, finding := range s.Findings {
 		if finding.Figure == f.Name {
 			mark := newChangeMark(finding, x(float64(finding.Index)-0.5), len(c.Marks))

@@ -100,6 +100,10 @@ func headline(c compare.Comparison) string {
 	if len(c.Figures) == 0 && c.Outcome() == compare.Unresolved {
 		return "The results cannot be compared"
 	}
+	isTolerated := func(r compare.Row) bool { return r.Tolerated != "" }
+	if c.Outcome() == compare.Same && slices.ContainsFunc(c.Rows(), isTolerated) {
+		return "The server has changed, but within the tolerance"
+	}
 	return map[compare.Outcome]string{
 		compare.Better:     "The server is better than before",
 		compare.Worse:      "The server is worse than before",

@@ -45,7 +45,7 @@ func (r *Run) ServerCost() (lines []string) {
 	if r.Drift != nil {
 		lines = append(lines, fmt.Sprintf("its median latency changes by %+.2f ms per hour", r.Drift.Latency))
 	}
-	return lines
+	return append(lines, r.Work.describe()...)
 }
 
 func memoryDrift(bytes float64) string {

@@ -46,6 +46,8 @@ type Run struct {
 	ReadBack []ReadBack `json:"readBack,omitempty"`
 	// Pushes is the number of messages that the server sent over gRPC without a request, such as changes of services.
 	Pushes int64 `json:"pushes,omitempty"`
+	// Work is absent from older results.
+	Work Work `json:"work,omitempty"`
 	// Server is absent when the tool cannot measure the process of the server.
 	Server  *Server  `json:"server,omitempty"`
 	Seconds []Second `json:"seconds"`

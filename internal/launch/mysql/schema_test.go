@@ -38,6 +38,14 @@ func TestSchemasOnARealServer(t *testing.T) {
 	g.Expect(s.Upgrade(ctx, 0)).To(Succeed())
 	g.Expect(s.run(ctx, []string{"INSERT INTO a (b) VALUES (1)", "SELECT c, e FROM a, d"})).To(Succeed())
 
+	statements, rows, err := Work(ctx, server.Config)
+	g.Expect(err).To(Succeed())
+	g.Expect(s.run(ctx, []string{"INSERT INTO a (b) VALUES (2), (3)", "SELECT b FROM a"})).To(Succeed())
+	laterStatements, laterRows, err := Work(ctx, server.Config)
+	g.Expect(err).To(Succeed())
+	g.Expect(laterStatements - statements).To(BeEquivalentTo(2))
+	g.Expect(laterRows - rows).To(BeEquivalentTo(2 + 3))
+
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	g.Expect(err).To(Succeed())
 	forwarded := server.Config.Clone()

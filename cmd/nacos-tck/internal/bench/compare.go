@@ -17,6 +17,7 @@ func newCompare() *cobra.Command {
 and kind of target. The settings of the servers may differ, and so may authentication, as in everyday and everyday-authentication.
 
 Compared are the failures, median, tail and throughput of each operation, and the stalls, CPU time and memory of the server.
+So is its work per request, such as pushes and bytes of log.
 It is worse if any of them clearly is. It is the same if a regression above --max is ruled out for the figures that the verdict
 names. Otherwise the exit code is 2. To fail for a worse server, use "nacos-tck bench gate".
 

@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/report"
+	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchdiff"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
@@ -78,7 +79,7 @@ An API that only the second server lacks makes it worse, unless it reports a lat
 	c.Flags().IntVar(&turns, "turns", 40, "`number` of parts of a test with a fixed length, each of which compares the servers once")
 	c.Flags().StringVar(&most, "max", "", "largest `percentage` by which --b may be worse; default: rule out 5%, and fail from a clear 2%")
 	c.Flags().IntSliceVar(&f.pids, "server-pid", nil, "`ids` of the processes of two running servers on this machine (Linux): 4711,4712")
-	c.Flags().StringVar(&f.out, "out", "", "write summary.md, junit.xml and the output of the servers to a `directory`")
+	c.Flags().StringVar(&f.out, "out", "", "write report.html, comparison.json, summary.md, junit.xml and the output of the servers to a `directory`")
 	f.registerThresholds(c.Flags())
 	f.registerCommon(c.Flags())
 	f.target.RegisterAccess(c)
@@ -198,5 +199,11 @@ func (f *benchFlags) judgePair(c *cobra.Command, a, b fixtures.Source, run func(
 	if len(summary.CleanupFailures) > 0 {
 		verdict = exit.With(reports.ExitFailed, nil)
 	}
-	return cmp.Or(benchdiff.Save(f.out, summary), verdict)
+
+	files := report.Pair{
+		Summary: summary, Tool: cli.ThisTool(), Scenario: scenarioName(c.Flags().Args()), Environment: result.ThisEnvironment(),
+		Old: report.Server{Name: a.Target().Name, Version: a.Target().Version},
+		New: report.Server{Name: b.Target().Name, Version: b.Target().Version},
+	}
+	return cmp.Or(benchdiff.Save(f.out, files), verdict)
 }

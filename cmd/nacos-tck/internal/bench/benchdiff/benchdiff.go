@@ -95,8 +95,8 @@ func Gate(w Printer, baseline *benchresult.Run, path string, most float64, out s
 	return cmp.Or(Save(out, report.Summary{Comparison: &comparison, Results: results}), verdict)
 }
 
-// Save writes the files for CI to a directory, unless its name is empty.
-func Save(directory string, s report.Summary) error {
+// Save writes the files of a report.Summary or a report.Pair to a directory, unless its name is empty.
+func Save(directory string, s interface{ Save(directory string) error }) error {
 	if directory == "" {
 		return nil
 	}

@@ -1,0 +1,143 @@
+package compare_test
+
+import (
+	"math/rand/v2"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/bench/result"
+)
+
+// workOfTurn returns the total of a turn with 50 requests in half a second.
+type workOfTurn func(turn int) float64
+
+func steady(perRequest float64) workOfTurn { return func(int) float64 { return 50 * perRequest } }
+
+// inBursts does the same work as steady, but only once in a period of turns.
+func inBursts(perRequest float64, period, phase int) workOfTurn {
+	return func(turn int) float64 {
+		if (turn+phase)%period != 0 {
+			return 0
+		}
+		return 50 * perRequest * float64(period)
+	}
+}
+
+func plus(a, b workOfTurn) workOfTurn { return func(turn int) float64 { return a(turn) + b(turn) } }
+
+func turnsDoing(kind result.WorkKind, work workOfTurn) []*result.Run {
+	turns := turnsWith(1, 1)
+	for i, turn := range turns {
+		turn.Work = result.Work{kind: {Total: work(i), Requests: 50, Seconds: 0.5}}
+	}
+	return turns
+}
+
+func inSet(first, second []*result.Run) compare.Comparison {
+	set := compare.Set{Scenarios: 16}
+	set.Add("reads", set.Compare(first, second))
+	return set.Comparison()
+}
+
+func TestEachKindOfWorkIsJudged(t *testing.T) {
+	const much = 1e6
+	for _, kind := range result.WorkKinds() {
+		for name, c := range map[string]struct {
+			before, after workOfTurn
+			outcome       compare.Outcome
+		}{
+			"equal":            {steady(much), steady(much), compare.Same},
+			"twice as much":    {steady(much), steady(2 * much), compare.Worse},
+			"half as much":     {steady(much), steady(much / 2), compare.Same},
+			"none before":      {steady(0), steady(much), compare.Worse},
+			"a timer":          {steady(0), steady(0.02), compare.Same},
+			"a snapshot":       {steady(much), plus(steady(much), inBursts(10*much, 20, 3)), compare.Same},
+			"a smaller buffer": {inBursts(much, 10, 0), steady(much), compare.Same},
+		} {
+			g := NewWithT(t)
+			first := turnsDoing(kind, c.before)
+			second := turnsDoing(kind, c.after)
+
+			for _, found := range []compare.Comparison{inSet(first, second), compare.InTurns(first, second).Comparison} {
+				g.Expect(found.Outcome()).To(Equal(c.outcome), "%s, %s: %q", kind, name, found.Reasons())
+				g.Expect(found.Reasons()).To(ContainElement(ContainSubstring(kind.Noun()[1:])))
+				g.Expect(found.Reasons()).NotTo(ContainElement(MatchRegexp("NaN|Inf")))
+			}
+		}
+	}
+}
+
+func TestBurstsOfEqualServersPass(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 300 {
+		period := 1 + random.IntN(40)
+		size := 10_000 * random.Float64()
+		server := func() []*result.Run {
+			jitter := func(int) float64 { return 20_000 * random.Float64() }
+			return turnsDoing(result.LogBytes, plus(jitter, inBursts(size, period, random.IntN(period))))
+		}
+
+		found := inSet(server(), server())
+
+		NewWithT(t).Expect(found.Outcome()).To(Equal(compare.Same), "%q", found.Reasons())
+	}
+}
+
+func TestWorkOfSeparateTests(t *testing.T) {
+	allocating := func(total, uncertainty float64, requests int64) result.Work {
+		return result.Work{result.AllocatedBytes: {Total: total, Uncertainty: uncertainty, Requests: requests, Seconds: 30}}
+	}
+	usual := allocating(1e9, 0, 1000)
+
+	for name, c := range map[string]struct {
+		before, after result.Work
+		outcome       compare.Outcome
+		reason        string
+	}{
+		"equal":             {usual, usual, compare.Same, "not clearly worse, per request: allocated bytes"},
+		"twice as much":     {usual, allocating(2e9, 0, 1000), compare.Worse, "Allocated bytes per request: +100.0 %"},
+		"ended threads":     {allocating(5e8, 5e8, 1000), usual, compare.Same, "could have gone unseen: Allocated bytes"},
+		"fewer requests":    {usual, allocating(1e9, 0, 500), compare.Same, "could have gone unseen: Allocated bytes"},
+		"an earlier result": {nil, usual, compare.Same, "not compared: allocated bytes: known for only one"},
+		"no jcmd":           {usual, result.Work{result.AllocatedBytes: {Unknown: "no jcmd"}}, compare.Same, "not compared: allocated bytes: no jcmd"},
+	} {
+		g := NewWithT(t)
+		test := func(work result.Work) *result.Run {
+			run := withWorkers(1000, 2)
+			run.Target.Own = true
+			run.Work = work
+			return run
+		}
+
+		found := compare.Results(test(c.before), test(c.after))
+
+		g.Expect(found.Outcome()).To(Equal(c.outcome), name)
+		g.Expect(found.Reasons()).To(ContainElement(HavePrefix(c.reason)), name)
+	}
+}
+
+func TestAClearChangeWithinTheToleranceIsNamed(t *testing.T) {
+	const name = "reads: CPU time of the server per request in µs"
+	for cpu, c := range map[float64]struct{ row, reason string }{
+		108.3: {"higher, within the tolerance", "higher, within the allowed 10 %: " + name + ": +8.3 %"},
+		103.3: {"higher, within the tolerance", "higher, within the allowed 10 %: " + name + ": +3.3 %; equal builds can differ by 5 %"},
+		92:    {"lower, within the tolerance", "lower, within the allowed 10 %: " + name + ": -8.0 %"},
+		100.5: {"same", "a regression above 10 % is ruled out in each of 1 scenarios, for: CPU time"},
+	} {
+		g := NewWithT(t)
+		second := turnsWith(1, 1)
+		for _, turn := range second {
+			turn.Server.CPU = cpu
+		}
+
+		found := inSet(turnsWith(1, 1), second)
+
+		row := rowNamed(t, found.MainRows(), name)
+		g.Expect(found.Outcome()).To(Equal(compare.Same))
+		g.Expect(row.Verdict).To(Equal(compare.Same))
+		g.Expect(row.Outcome()).To(Equal(c.row))
+		g.Expect(found.Reasons()).To(ContainElement(c.reason))
+	}
+}

@@ -1,0 +1,84 @@
+package work
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"strconv"
+
+	"github.com/prometheus/procfs"
+)
+
+var errOtherLogs = errors.New("the server has opened, closed or rotated a log meanwhile")
+
+// logs are files by their path.
+type logs map[string]os.FileInfo
+
+// openLogs returns the regular files to which processes append, or write their output. Linux has no exact count of the bytes that go to
+// files: wchar includes sockets, and write_bytes counts whole pages, in which a line more is lost.
+func openLogs(ids []int) logs {
+	found := logs{}
+	for _, id := range ids {
+		directory := fmt.Sprintf("/proc/%d/fd/", id)
+		entries, _ := os.ReadDir(directory) // the process may have ended, or belong to another user
+
+		for _, entry := range entries {
+			info, err := os.Stat(directory + entry.Name())
+			if err != nil || !info.Mode().IsRegular() || !isLog(id, entry.Name()) {
+				continue
+			}
+			if path, err := os.Readlink(directory + entry.Name()); err == nil {
+				found[path] = info
+			}
+		}
+	}
+	return found
+}
+
+func isLog(id int, descriptor string) bool {
+	if descriptor == "1" || descriptor == "2" {
+		return true
+	}
+
+	process, err := procfs.NewProc(id)
+	if err != nil {
+		return false
+	}
+	info, err := process.FDInfo(descriptor)
+	if err != nil {
+		return false
+	}
+
+	flags, err := strconv.ParseInt(info.Flags, 8, 64)
+	return err == nil && flags&int64(os.O_APPEND) != 0
+}
+
+// growthSince needs the same files in both readings. Otherwise an unknown number of bytes would be missing.
+func (l logs) growthSince(before logs) (bytes float64, err error) {
+	if len(l) != len(before) {
+		return 0, errOtherLogs
+	}
+
+	for path, now := range l {
+		old, wasOpen := before[path]
+		if !wasOpen || !os.SameFile(old, now) || now.Size() < old.Size() {
+			return 0, errOtherLogs
+		}
+		bytes += float64(now.Size() - old.Size())
+	}
+	return bytes, nil
+}
+
+// writtenBytes returns the size of the pages that processes have changed in any file. A page counts again once it has reached the disk.
+func writtenBytes(ids []int) (bytes int64) {
+	for _, id := range ids {
+		process, err := procfs.NewProc(id)
+		if err != nil {
+			continue
+		}
+		if counts, err := process.IO(); err == nil {
+			bytes += int64(counts.WriteBytes)
+		}
+	}
+	return bytes
+}

@@ -1,0 +1,77 @@
+package work
+
+import (
+	"context"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/bench/meter"
+	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+)
+
+// standIn sends a push and a statement in each step.
+type standIn struct {
+	fixtures.Source
+	steps int64
+}
+
+func (s *standIn) Pushes() int64      { return s.steps }
+func (s *standIn) PushedBytes() int64 { return 100 * s.steps }
+
+func (s *standIn) DatabaseWork(context.Context) (statements, rows int64, err error) {
+	return s.steps, 3 * s.steps, nil
+}
+
+func TestCountsOfTurns(t *testing.T) {
+	g := NewWithT(t)
+	create := func(flag int) *os.File {
+		file, err := os.OpenFile(filepath.Join(t.TempDir(), "file"), os.O_CREATE|os.O_WRONLY|flag, 0o600)
+		g.Expect(err).To(Succeed())
+		t.Cleanup(func() { file.Close() })
+		return file
+	}
+	log := create(os.O_APPEND)
+	output := create(0)
+	data := create(0)
+
+	process := exec.CommandContext(t.Context(), "sleep", "600")
+	process.Stdout = output
+	process.Stderr = output
+	process.ExtraFiles = []*os.File{log, data}
+	g.Expect(process.Start()).To(Succeed())
+	t.Cleanup(func() { process.Wait() })
+
+	server := &standIn{steps: 7}
+	counter := Start(t.Context(), server, meter.Process(process.Process.Pid), server)
+	turn := func() result.Work {
+		server.steps += 2
+		log.WriteString("12345678")
+		output.WriteString("12")
+		data.WriteString("no log")
+
+		run := &result.Run{Total: result.Operation{Counts: result.Counts{OK: 2}, Received: 30}}
+		counter.Take(t.Context(), run)
+		counter.Finish(t.Context(), run)
+		return run.Work
+	}
+
+	found := turn()
+	for kind, expected := range map[result.WorkKind]float64{
+		result.Pushes: 1, result.SentBytes: 130, result.LogBytes: 5, result.Statements: 1, result.Rows: 3,
+	} {
+		g.Expect(found[kind].PerRequest()).To(Equal(expected), string(kind))
+	}
+	g.Expect(found).NotTo(HaveKey(result.AllocatedBytes))
+
+	g.Expect(os.Rename(log.Name(), log.Name()+".1")).To(Succeed())
+	g.Expect(turn()[result.LogBytes].Unknown).To(ContainSubstring("rotated"))
+	g.Expect(turn()[result.LogBytes].Total).To(Equal(10.0))
+
+	server.steps = 0
+	g.Expect(turn()[result.Rows].Unknown).To(ContainSubstring("restart"))
+}
