@@ -113,7 +113,7 @@ func (b *Baseline) Tiers() []string { return slices.Clone(b.file.Selection.Tiers
 
 // covers reports whether the ids that the baseline has selected stand for all checks that other ids stand for.
 func (b *Baseline) covers(ids []string) bool {
-	if len(b.file.Selection.Select) == 0 {
+	if len(b.file.Selection.Select) == 0 || areBelow(ids, b.file.Selection.Select) {
 		return true
 	}
 

@@ -35,6 +35,8 @@ type Options struct {
 	OneWay bool
 	// Sweep adds the area sweep, which sends thousands of generated cases to all routes; see docs/reference/sweep.md.
 	Sweep bool
+	// Operations adds routes to the sweep of a run with Keep or Baseline, on a server whose data ends with the run. It may be nil.
+	Operations *Operations
 	// Baseline makes the run fail only for what has changed since an earlier run with the same selection. It may be nil. Accepted are the
 	// differences from it that are intended.
 	Baseline *Baseline

@@ -26,7 +26,10 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 		Excluded: excluded.reason, ExcludedBy: excluded.obstacle, HasConsole: target.Console != "", HasLog: target.SQLErrors != nil,
 		IsStarted: isStarted, MayLeaveData: o.Destructive || isStarted, Forbidden: map[string]string{},
 		IsCluster: isCluster(target, d.shown), Settings: target.Settings, Feature: o.Source.Feature,
-		HasLogin: target.User != "", ToolVersion: o.Header.Tool.Version,
+		HasLogin: target.User != "", ToolVersion: o.Header.Tool.Version, HasOwnStorage: hasOwnStorage(o.Source, d.shown),
+	}
+	if o.Operations != nil {
+		options.Described = o.Operations.area
 	}
 	if o.round != nil {
 		options.Round = &sweep.Round{Cases: o.round.Cases, Times: o.round.Times}
@@ -128,7 +131,9 @@ func recordedSweep(log *reports.Log) []Suite {
 		}
 	}
 
-	all := []Suite{sweep.New(sweep.OptionsOf(log)).Suite()}
+	recorded := sweep.New(sweep.OptionsOf(log))
+	all := []Suite{recorded.Suite()}
+	all[0].Checks = append(all[0].Checks, recorded.CustomChecksOf(log.Plan)...)
 	exclude(all, reasons)
 	return all
 }

@@ -104,6 +104,15 @@ func maskUser(m *masker, p property) (any, bool) {
 	return "{user}", namesUser && m.reader.User != "" && p.value == m.reader.User
 }
 
+func maskAuthor(m *masker, p property) (any, bool) {
+	return "{user}", m.reader.User != "" && p.value == m.reader.User
+}
+
+// maskAuthorInText is for the front matter of a downloaded prompt.
+func maskAuthorInText(m *masker, text string) string {
+	return strings.Replace(text, `srcUser: "`+m.reader.User+`"`, `srcUser: "{user}"`, 1)
+}
+
 func replacing(pattern, replacement string) func(string) string {
 	compiled := regexp.MustCompile(pattern)
 	return func(text string) string { return compiled.ReplaceAllLiteralString(text, replacement) }

@@ -43,6 +43,7 @@ const (
 	missingFigures  = "missing-figures"
 	otherTimeUnits  = "other-time-units"
 	closeTimes      = "close-times"
+	timesOfOneItem  = "times-of-one-item"
 	serverClock     = "server-clock"
 	learnedOrder    = "learned-order"
 	partialPages    = "partial-pages"
@@ -150,6 +151,10 @@ var masks = []*mask{
 		reason: "A server reads its clock several times during one request.",
 	},
 	{
+		name: timesOfOneItem, releases: allReleases, when: isUnrecorded,
+		reason: "A write of the AI registry waits between its steps, so the load decides whether two times of an item are close.",
+	},
+	{
 		name: serverClock, releases: allReleases, since: edition3,
 		reason: "The clock of another machine can be wrong, so times are measured against the header Date.",
 	},
@@ -175,6 +180,10 @@ var masks = []*mask{
 		name: "own-user", releases: allReleases, property: maskUser,
 		reason: "Two runs can log in as different administrators.",
 	},
+	{
+		name: "own-user-as-author", releases: allReleases, when: isUnrecorded, properties: whole(`author|owner`), property: maskAuthor, text: maskAuthorInText,
+		reason: "The AI registry names the administrator of the run in further places.",
+	},
 
 	// Texts. Longer parts come first, because they contain shorter parts.
 	{
@@ -196,6 +205,11 @@ var masks = []*mask{
 	{
 		name: "uuids", releases: allReleases, part: replacing(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`, "{uuid}"),
 		reason: "A UUID is random.",
+	},
+	{
+		name: "digests-of-prompts", releases: allReleases,
+		operations: whole(`get-prompt-version|(query|download)-prompt`), part: replacing(`\b[0-9a-f]{32}\b`, "{md5}"),
+		reason: "The digest of a prompt covers its random name.",
 	},
 	{
 		name: "dates-in-texts", releases: allReleases, part: replacing(`[A-Z][a-z]{2} [A-Z][a-z]{2} \d\d \d\d:\d\d:\d\d \S+ \d{4}`, "{time}"),
@@ -265,6 +279,10 @@ var masks = []*mask{
 		reason:      "The statements for PostgreSQL have no ORDER BY, and those for MySQL and Oracle order only a subquery.",
 	},
 	{
+		name: "order-of-mcp-servers-and-agents", releases: allReleases, operations: whole(`list-(mcp-servers|agents)`), isUnordered: always,
+		reason: "These lists are searches for configurations, whose order depends on the database or on random ids.",
+	},
+	{
 		name: learnedOrder, releases: allReleases,
 		reason: "The baseline has shown the list in several orders, as a hash map gives them for random names.",
 	},
@@ -293,6 +311,7 @@ var masks = []*mask{
 func isAboutServer(m *masker) bool    { return m.reader.IsAboutServer }
 func showsOthers(m *masker) bool      { return m.reader.ShowsOthers }
 func hasOtherSettings(m *masker) bool { return m.reader.HasOtherSettings }
+func isUnrecorded(m *masker) bool     { return m.reader.IsUnrecorded }
 func isError(m *masker) bool          { return m.isError }
 func always(Rules, Answer) bool       { return true }
 

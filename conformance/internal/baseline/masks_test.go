@@ -147,6 +147,13 @@ func examplesOfMasks() map[string]example {
 		"order-of-searches-in-external-storage": order(Reader{Route: "search-contents.v3"}, CurrentRules("3.2", false)),
 		learnedOrder:                            order(Reader{Route: "hashed"}, Rules{}),
 
+		timesOfOneItem: {body: `{"a":` + at(0) + `,"b":$}`, old: at(0), hidden: at(900), shown: "0", reader: Reader{IsUnrecorded: true}},
+		"own-user-as-author": {
+			body: `{"owner":"$","text":"srcUser: \"$\""}`, old: "{user}", hidden: "admin", shown: "guest", reader: Reader{User: "admin", IsUnrecorded: true},
+		},
+		"digests-of-prompts":              {old: strings.Repeat("a1", 16), hidden: strings.Repeat("b2", 16), shown: "a1", reader: Reader{Route: "query-prompt.grpc"}},
+		"order-of-mcp-servers-and-agents": order(Reader{Route: "list-agents.v3"}, Rules{}),
+
 		exportIndex:           {body: ".meta.yml=$", old: "a{id} b{id}", hidden: "b{id} a{id}", shown: "a{id}", respond: asArchive},
 		"order-of-long-polls": {old: "a%01b%01", hidden: "b%01a%01", shown: "a%01", isAlwaysOn: true},
 		"order-of-same-keys":  {old: `[{"w":1},{"w":2}]`, hidden: `[{"w":2},{"w":1}]`, shown: `[{"w":1},{"w":1}]`, isAlwaysOn: true},

@@ -27,6 +27,8 @@ type Reader struct {
 	IsPage, IsWrite            bool
 	// HasTagFilter is true for a search by tags.
 	HasTagFilter bool
+	// IsUnrecorded is true for a route that has only a description.
+	IsUnrecorded bool
 	// Entries says which entries of lists count.
 	Entries Entries
 	// HasOtherSettings is true for a further server.
@@ -117,7 +119,7 @@ func (r Reader) decodeFiles(files map[string]string, rows maskList) map[string]a
 	for name, content := range files {
 		name = r.Names.Replace(name)
 		content = r.Names.Replace(content)
-		isOwn := mentionsAttempt(name) || (r.Entries == AllEntries && !strings.HasPrefix(name, ".meta"))
+		isOwn := mentionsAttempt(name) || r.IsUnrecorded || (r.Entries == AllEntries && !strings.HasPrefix(name, ".meta"))
 
 		switch {
 		case isOwn || !rows.has(filesOfOthers):

@@ -161,7 +161,9 @@ func relateTime(m *masker, p property) (any, bool) {
 
 	m.marks[p.path] = exact
 	m.noteOffset(p, t)
-	p.parent.times = append(p.parent.times, namedTime{p.name, t.at})
+	if !m.masks.has(timesOfOneItem) {
+		p.parent.times = append(p.parent.times, namedTime{p.name, t.at})
+	}
 	return "{" + strings.Join(parts, ", ") + "}", true
 }
 

@@ -140,6 +140,7 @@ func PropertyOf(path string) string { return path[strings.LastIndex(path, ".")+1
 // identifying properties tell the entries of a list apart. The first list that an entry has a part of is used.
 var identifying = [][]string{
 	{"ip", "port"}, {"dataId"}, {"username", "role", "resource", "action"}, {"name", "serviceName", "clusterName"}, {"namespace"},
+	{"promptKey", "pluginId", "sourceId", "version"},
 }
 
 // Identify returns the name of an entry of a list.

@@ -33,6 +33,15 @@ type Area struct {
 	DefaultNamespace *string `yaml:"defaultNamespace"`
 	// Changes are steps after which each read is sent once more, by their description: "an update".
 	Changes map[string][]string `yaml:"changes"`
+
+	// IsUnrecorded is true for an area that only a baseline judges. The further fields are for such areas.
+	IsUnrecorded bool `yaml:"-"`
+	// Releases is the range of the releases that get the cases, and empty for all releases.
+	Releases string `yaml:"releases"`
+	// Probe is a read that succeeds without data on each server that has the area. It can be empty.
+	Probe string `yaml:"probe"`
+	// LifeCycle has the states in each of which each operation on an item is sent.
+	LifeCycle []string `yaml:"lifeCycle"`
 }
 
 // The areas that the code treats in a special way.
@@ -108,6 +117,8 @@ type Operation struct {
 	SharesValue bool `yaml:"sharesValue"`
 	// ChangesServer is true if the operation concerns all users of a server. Its cases come last, one after the other.
 	ChangesServer bool `yaml:"changesServer"`
+	// IsCounted is true for a read that the server later counts in the item, as a download. Other reads then get other items.
+	IsCounted bool `yaml:"isCounted"`
 
 	Area   *Area `yaml:"-"`
 	routes []*Route
@@ -163,17 +174,25 @@ var Load = sync.OnceValue(func() *API {
 		for _, p := range a.Parameters {
 			p.complete(kinds[p.Kind])
 		}
+
+		a.link()
 		for _, op := range a.Operations {
-			op.Area = a
-			for _, variant := range slices.Sorted(maps.Keys(op.Routes)) {
-				op.routes = append(op.routes, newRoute(op, variant))
-			}
 			d.Operations[op.Name] = op
 			d.Routes = append(d.Routes, op.routes...)
 		}
 	}
 	return d
 })
+
+// link gives each operation its area and its routes.
+func (a *Area) link() {
+	for _, op := range a.Operations {
+		op.Area = a
+		for _, variant := range slices.Sorted(maps.Keys(op.Routes)) {
+			op.routes = append(op.routes, newRoute(op, variant))
+		}
+	}
+}
 
 // mustRead panics on an error, because the files are part of the program.
 func mustRead[T any](name string) (content T) {

@@ -55,7 +55,7 @@ func (a *Area) value(key string, v Variables) string {
 	length, isPadded := PaddedLength(template)
 	switch {
 	case isPadded:
-		return stem + strings.Repeat("x", length-len(stem))
+		return stem + strings.Repeat("x", max(0, length-len(stem)))
 	case template == Upper:
 		return strings.ToUpper(stem)
 	case strings.HasPrefix(template, "$"):
@@ -150,7 +150,7 @@ func (r Request) HTTP() wire.HTTPRequest {
 		}
 	}
 
-	if sent.Method != http.MethodGet && slices.ContainsFunc(formFields, sent.Query.Has) {
+	if sent.Method != http.MethodGet && sent.Body == "" && slices.ContainsFunc(formFields, sent.Query.Has) {
 		return api.Request{HTTPRequest: sent}.InForm().HTTPRequest
 	}
 	return sent
@@ -175,7 +175,8 @@ func archive(text string) string {
 // Payload returns the body of a gRPC request. A name with a dot is a property of an inner object.
 func (r Request) Payload() []byte {
 	body := map[string]any{"headers": map[string]any{}, "module": r.Route.Area.Name}
-	for name, f := range r.Fields {
+	for _, name := range slices.Sorted(maps.Keys(r.Fields)) {
+		f := r.Fields[name]
 		if strings.HasPrefix(name, Header) || strings.HasPrefix(name, Label) {
 			continue
 		}
@@ -190,7 +191,7 @@ func (r Request) Payload() []byte {
 			body[name] = value
 			continue
 		}
-		if body[outer] == nil {
+		if _, isObject := body[outer].(map[string]any); !isObject {
 			body[outer] = defaultsOf(outer)
 		}
 		body[outer].(map[string]any)[inner] = value

@@ -12,7 +12,7 @@ import (
 type Route struct {
 	*Operation
 	Variant string
-	// API is v1, v2, v3, console or grpc.
+	// API is v1, v2, v3, console or grpc, or http in a user's file.
 	API string
 	// Over gRPC, the method is empty and the path is the payload type.
 	method, path string
@@ -24,6 +24,7 @@ type Route struct {
 const (
 	GRPC    = "grpc"
 	Console = "console"
+	anyHTTP = "http"
 )
 
 func newRoute(op *Operation, variant string) *Route {
@@ -57,7 +58,7 @@ func (r *Route) String() string {
 
 // Title returns the route for a headline. It adds the operation if another operation has the same route.
 func (r *Route) Title() string {
-	isShared := slices.ContainsFunc(Load().Routes, func(other *Route) bool {
+	isShared := slices.ContainsFunc(r.Neighbours(), func(other *Route) bool {
 		return other.Operation != r.Operation && other.method == r.method && other.path == r.path
 	})
 	if isShared {
@@ -69,13 +70,15 @@ func (r *Route) Title() string {
 // IsForClients reports whether applications send the route, and not only administrators.
 func (r *Route) IsForClients() bool { return r.API == GRPC || strings.Contains(r.Variant, "client") }
 
-// Feature returns the feature that a server needs for the route.
+// Feature returns the feature that a server needs for the route, "" if it needs none.
 func (r *Route) Feature() string {
 	switch {
 	case r.path == "BatchInstanceRequest":
 		return fixtures.GRPCBatch
 	case r.API == GRPC:
 		return fixtures.GRPC
+	case r.API == anyHTTP:
+		return ""
 	case r.API == Console:
 		return fixtures.HTTPv3Admin
 	case r.API == "v2" || r.IsForClients():

@@ -24,7 +24,7 @@ func Statements(run *reports.Run) []reports.Statement {
 	if len(results) == 0 {
 		return nil
 	}
-	return slices.Concat(warnings(run), incompleteBaseline(run), repetitionNote(run), []reports.Statement{untestedRoutes(run.Line, results)})
+	return slices.Concat(warnings(run), customWarning(run), incompleteBaseline(run), repetitionNote(run), []reports.Statement{untestedRoutes(run.Line, results)})
 }
 
 // reasonsWith returns the reasons of the checks with a reason code.

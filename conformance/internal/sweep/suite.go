@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
@@ -68,11 +69,15 @@ type Options struct {
 	Settings  fixtures.Settings
 	// IsStarted is true if the server ends with the run. MayLeaveData is true then, and if the user allows destructive checks.
 	IsStarted, MayLeaveData bool
+	// HasOwnStorage is true for a single server whose data ends with the run.
+	HasOwnStorage bool
 	// Forbidden has the kinds of writes that would harm the server, each with the reason.
 	Forbidden map[string]string
 	// Feature reports whether the server has a feature. Only scenarios call it.
 	Feature func(name string) fixtures.Support
 
+	// Described has the operations of the user, or is nil.
+	Described *description.Area
 	// Answers gets the whole answers of the run. Without it, only the cases with recorded answers are sent.
 	Answers *baseline.File
 	// Baseline has the answers of an earlier run, or is nil. It needs Answers.
@@ -93,6 +98,8 @@ type Sweep struct {
 	// selected has the cases of the planned checks, by scenario. planned has the ids of those checks.
 	selected map[string][]*testcase.Case
 	planned  map[string]bool
+	// unrecorded returns the cases of the unrecorded areas by check.
+	unrecorded func() map[string][]*testcase.Case
 	// intercept lets the generated mutants change requests and answers.
 	intercept func(next send.Transport) send.Transport
 }
@@ -109,14 +116,17 @@ func New(o Options) *Sweep {
 func newSweep(o Options, standard *judge.Standard) *Sweep {
 	d := &testcase.Deployment{
 		Line: standard.Line, HasConsole: o.HasConsole, IsCluster: o.IsCluster, Settings: o.Settings,
-		IsStarted: o.IsStarted, MayLeaveData: o.MayLeaveData, Forbidden: o.Forbidden, Feature: o.Feature,
+		IsStarted: o.IsStarted, MayLeaveData: o.MayLeaveData, HasOwnStorage: o.HasOwnStorage, Forbidden: o.Forbidden, Feature: o.Feature,
 	}
 
 	oracle := &judge.Oracle{Standard: standard, Baseline: o.Baseline, Deployment: d, ToolVersion: o.ToolVersion}
 	if o.Round != nil {
 		oracle.Round = *o.Round
 	}
-	return &Sweep{options: o, line: standard.Line, standard: standard, deployment: d, oracle: oracle}
+
+	s := &Sweep{options: o, line: standard.Line, standard: standard, deployment: d, oracle: oracle}
+	s.unrecorded = sync.OnceValue(s.newUnrecordedCases)
+	return s
 }
 
 func (s *Sweep) newRun(target *fixtures.Target) *send.Run {
@@ -127,8 +137,8 @@ func (s *Sweep) newRun(target *fixtures.Target) *send.Run {
 
 // MayBeSelected reports whether the selectors of a run can match a check of the sweep. A run without selectors has all checks.
 func MayBeSelected(selectors []string) bool {
-	prefixes := []string{Area}
-	for _, a := range description.Load().Areas {
+	prefixes := []string{Area, description.CustomArea + "." + Area}
+	for _, a := range slices.Concat(description.Load().Areas, description.LoadUnrecorded()) {
 		prefixes = append(prefixes, a.Name+"."+Area)
 	}
 
@@ -148,7 +158,7 @@ func (s *Sweep) casesOf(check string) []*testcase.Case {
 	if !s.keepsAnswers() {
 		return s.standard.ByCheck[check]
 	}
-	return slices.Concat(s.standard.ByCheck[check], s.standard.Unjudged()[check])
+	return slices.Concat(s.standard.ByCheck[check], s.standard.Unjudged()[check], s.unrecorded()[check])
 }
 
 // Select limits the scenarios to the cases of the checks that a plan runs.
@@ -205,6 +215,7 @@ func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 	suite.Scenarios = append(suite.Scenarios, s.settingScenarios()...)
 	suite.Scenarios = append(suite.Scenarios, s.logScenarios()...)
 	suite.Scenarios = append(suite.Scenarios, s.oldDataScenarios()...)
+	suite.Scenarios = append(suite.Scenarios, s.unrecordedScenarios()...)
 	// Destructive scenarios run in the order of their suites. Names spoil a server for good, so they come last.
 	for _, a := range slices.Backward(areas) {
 		suite.Scenarios = append(suite.Scenarios, s.scenario(a, testcase.SpoilsServer))
@@ -222,6 +233,7 @@ func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 	suite.Checks = append(suite.Checks, s.manyConfigsCheck())
 	suite.Checks = append(suite.Checks, s.logChecks()...)
 	suite.Checks = append(suite.Checks, s.oldDataChecks()...)
+	suite.Checks = append(suite.Checks, s.unrecordedChecks()...)
 	return suite
 }
 
@@ -253,7 +265,7 @@ func OptionsOf(log *reports.Log) Options {
 
 	return Options{
 		Subject: Subject{Release: log.Header.Line}, HasLogin: hadLogin(log.Plan), IsStarted: hasOldData,
-		HasConsole: true, HasLog: true, MayLeaveData: true, Answers: baseline.New(),
+		HasConsole: true, HasLog: true, MayLeaveData: true, HasOwnStorage: true, Answers: baseline.New(),
 	}
 }
 

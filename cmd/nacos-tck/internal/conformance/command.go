@@ -30,12 +30,13 @@ import (
 
 // conformanceFlags are the flags as given, and what follows from them.
 type conformanceFlags struct {
-	target    cli.TargetFlags
-	selection cli.SelectionFlags
-	oneWay    bool
-	console   string
-	baseline  string
-	base      string
+	target     cli.TargetFlags
+	selection  cli.SelectionFlags
+	oneWay     bool
+	console    string
+	baseline   string
+	base       string
+	operations string
 	cli.ResultFlags
 
 	// tested and old are the two builds, each with the flags that its kind can have. old is nil without --base.
@@ -79,6 +80,7 @@ that change the whole server add up to three minutes, and need --destructive or 
 	help.AddFlags(c, "Checks", func(flags *pflag.FlagSet) {
 		f.selection.Register(flags)
 		flags.StringVar(&f.console, "console", "", "`host:port` of the console of Nacos 3, to test its API too; --dist starts it")
+		flags.StringVar(&f.operations, "operations", "", "also compare the routes of a fork or a plugin that this YAML `file` describes")
 		flags.BoolVar(&f.oneWay, "one-way", false,
 			"the server cannot reach this machine, as behind a tunnel or firewall: leave out what tests health checks and pushes over UDP")
 	})
@@ -117,7 +119,12 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 		options.Tiers = baseline.Tiers()
 	}
 
-	known, err := f.loadExpectations(options)
+	operations, err := f.readOperations(c)
+	if err != nil {
+		return err
+	}
+
+	known, err := f.loadExpectations(options, operations)
 	if err != nil {
 		return err
 	}
@@ -139,7 +146,7 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 	o := conformance.Options{
 		Options: options, SDK: nacossdk.SDK{}, Expectations: known.Reports(), Catalogue: known.Catalogue,
 		OneWay: f.oneWay, Sweep: true, Baseline: baseline, Accepted: known.Acceptances(), AcceptedFile: c.Flag("expectations").Value.String(),
-		Varying: known.Varying,
+		Varying: known.Varying, Operations: operations,
 	}
 	if f.old != nil && baseline == nil {
 		o.Baseline, err = f.testBase(c, o, needs)
@@ -205,7 +212,7 @@ func (f *conformanceFlags) command(c *cobra.Command) string {
 		words = append(words, "--baseline", plaintext.ShellWord(f.madeBaseline))
 	}
 
-	for _, name := range []string{"console", "one-way", "level", "tier", "label", "all", "destructive", "defects", "budget", "baseline", "expectations"} {
+	for _, name := range []string{"console", "one-way", "level", "tier", "label", "all", "destructive", "defects", "budget", "baseline", "expectations", "operations"} {
 		flag := c.Flag(name)
 		value := flag.Value.String()
 		if list, isList := flag.Value.(pflag.SliceValue); isList {
@@ -224,13 +231,13 @@ func (f *conformanceFlags) command(c *cobra.Command) string {
 }
 
 // loadExpectations reads the expectations. It fails if they or the selection match no check.
-func (f *conformanceFlags) loadExpectations(o engine.Options) (*fixtures.Expectations, error) {
+func (f *conformanceFlags) loadExpectations(o engine.Options, operations *conformance.Operations) (*fixtures.Expectations, error) {
 	line := cmp.Or(f.target.Line, fixtures.DefaultLine)
 	if _, err := conformance.Suites(line); err != nil {
 		return nil, exit.With(reports.ExitDefect, err)
 	}
 	plan, err := conformance.Plan(conformance.Options{
-		Options: o, Source: fixtures.NewRemote(&fixtures.Target{Line: line}), SDK: nacossdk.SDK{}, Sweep: true,
+		Options: o, Source: fixtures.NewRemote(&fixtures.Target{Line: line}), SDK: nacossdk.SDK{}, Sweep: true, Operations: operations,
 	})
 	if err != nil {
 		return nil, exit.With(reports.ExitUsage, err)

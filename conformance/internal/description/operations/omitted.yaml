@@ -1,6 +1,17 @@
-# The routes that the sweep does not send. The first row whose pattern is found in a route gives the reason.
-- routes: /ai/|Mcp|Agent|/copilot/|/cmdb/|/plugin
-  reason: AI, CMDB and plugins are out of scope
+# The routes whose ordinary request the sweep does not compare. The first row whose pattern is found in a route gives the reason.
+- routes: /ai/(mcp/import|import/(search|validate|execute))
+  reason: imports can make the server contact other hosts
+# Source: nacos 3.2.2 copilot/config/CopilotConfigStorage.java
+- routes: /copilot/
+  reason: the copilot contacts a language model, and keeps its settings on whichever server has the port 8848
+- routes: /auth/oidc/
+  reason: they need an identity provider on another host
+- routes: /ai/\w+/redraft$|/ai/pipelines/(detail|\*)$
+  reason: they succeed only after a pipeline has run a program, so only their refusals are compared
+- routes: /plugin/config$
+  reason: no plugin of Nacos takes settings in this way, so only their refusals are compared
+- routes: ^GET /(registry|v0)/
+  reason: Nacos serves them only with a setting, on a further port
 - routes: ^GET /(legacy)?$|/index.html|/next$|/auth(/users)?/password$
   reason: they serve the pages of the console
 - routes: /actuator|/prometheus

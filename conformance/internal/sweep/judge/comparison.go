@@ -7,7 +7,6 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -147,13 +146,13 @@ func differenceOf(c *testcase.Case, change baseline.Change) reports.Difference {
 	d.Answer.IsOrdinary = c.Name == testcase.Ordinary
 	d.Answer.IsOfCaller = c.Class == testcase.ByCaller
 	d.Answer.Inputs = slices.Sorted(maps.Keys(c.ForAllSteps.And(c.ForRequestAndReads).And(c.ForRequest)))
-	d.Answer.Route = routeOf(change.After)
+	d.Answer.Route = routeOf(c, change.After)
 	return d
 }
 
 // routeOf returns the method and the path of an answer, or its payload type.
-func routeOf(a baseline.Answer) string {
-	for _, r := range description.Load().Routes {
+func routeOf(c *testcase.Case, a baseline.Answer) string {
+	for _, r := range c.Route.Neighbours() {
 		if r.ID() == a.Route {
 			return r.String()
 		}

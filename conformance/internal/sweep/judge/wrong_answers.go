@@ -37,7 +37,7 @@ func (res *Results) wrongAnswers(c *testcase.Case) (all []baseline.Error) {
 			}
 
 			all = append(all, baseline.Error{
-				Route: routeOf(change.After), Kind: kind, Place: c.ID(), Check: c.Check(),
+				Route: routeOf(c, change.After), Kind: kind, Place: c.ID(), Check: c.Check(),
 				Change: change.Cause, Detail: change.Detail(), IsIntermittent: true, IsNewPlace: !isCompared,
 			})
 			break

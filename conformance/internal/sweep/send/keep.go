@@ -24,7 +24,7 @@ func (a *Attempt) WholeReader(r *description.Route, with description.Variables) 
 	return baseline.Reader{
 		Route: r.ID(), Names: a.Names(), User: a.run.Target.User, IsWrite: r.IsWrite(), IsAboutServer: r.Shows != nil,
 		ShowsOthers: r.ShowsOthers || isOutsideOwnNamespace(r, a.Variables.And(with)), HasOtherSettings: a.run.hasOtherSettings,
-		HasTagFilter: tags != "" && tags != description.Absent,
+		HasTagFilter: tags != "" && tags != description.Absent, IsUnrecorded: r.Area.IsUnrecorded,
 	}
 }
 

@@ -214,6 +214,9 @@ func (a *Attempt) readOne(ctx context.Context, c *testcase.Case, s testcase.Step
 	reader := a.WholeReader(s.Route, with)
 	reader.Before = before
 	whole, marks := a.ReadWhole(reader, answer)
+	if s.Route.Area.IsUnrecorded {
+		return a.wholeView(reader, answer), whole, marks
+	}
 	return v.Read(answer.Answer), whole, marks
 }
 

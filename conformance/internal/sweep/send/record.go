@@ -34,7 +34,7 @@ func (r *Run) Record(ctx context.Context, cases []*testcase.Case, subject judge.
 		return engine.NotApplicable("the sweep needs an administrator: name one with --user")
 	}
 
-	cases = r.casesToSend(ctx, cases)
+	cases = r.withoutAbsentAreas(ctx, r.casesToSend(ctx, cases), rec)
 	planned := map[string]int{}
 	for _, c := range cases {
 		if r.Oracle.HasRecording(c) {
@@ -58,6 +58,7 @@ func (r *Run) Record(ctx context.Context, cases []*testcase.Case, subject judge.
 
 	rec.Fact(judge.ErrorsEvent, col.results.Errors(cases, r.failedRequests))
 	col.writeComparisons(cases, rec)
+	col.writeRefusals(cases, rec)
 	return nil
 }
 

@@ -240,10 +240,11 @@ func (a *Attempt) createShared(ctx context.Context, state sharedState, steps []t
 	}
 
 	a.Create(ctx, steps)
-	switch state.name {
-	case testcase.CallersState:
+	switch {
+	case state.area.IsUnrecorded: // a user's states can have any name
+	case state.name == testcase.CallersState:
 		a.logIn(ctx)
-	case twinsState:
+	case state.name == twinsState:
 		a.run.waitOutVisibility(ctx) // hundreds of cases would have to be repeated
 	}
 	a.creation = time.Since(began)

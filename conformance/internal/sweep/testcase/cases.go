@@ -92,6 +92,7 @@ func (c *Case) Checksum() string {
 
 // Cases returns all cases of a route that the user of the run sends. The ordinary one is the first.
 func (l *Line) Cases(r *description.Route) []*Case {
+	l = l.In(r.Area)
 	base := l.inState(Case{Route: r, Name: Ordinary, Reads: l.Parse(r.Reads)}, r.Given)
 	if r.ChangesServer {
 		base.Risk = SpoilsServer
@@ -138,7 +139,10 @@ func inNamespace(base *Case, name string) *Case {
 
 func (l *Line) inState(c Case, state string) *Case {
 	c.State = state
-	c.Given = l.Parse(c.Route.Area.States[state])
+	c.Given = l.In(c.Route.Area).Parse(c.Route.Area.States[state])
+	if c.Route.Area.IsUnrecorded {
+		c.Given = withPauses(c.Given)
+	}
 	return &c
 }
 

@@ -17,6 +17,8 @@ type Deployment struct {
 	Settings   fixtures.Settings
 	// IsStarted is true if the server ends with the run. MayLeaveData is true then, and if the user allows destructive checks.
 	IsStarted, MayLeaveData bool
+	// HasOwnStorage is true for a single server whose data ends with the run.
+	HasOwnStorage bool
 	// Forbidden has the kinds of writes that would harm the server, each with the reason.
 	Forbidden map[string]string
 	// Feature reports whether the server has a feature. Only scenarios call it.

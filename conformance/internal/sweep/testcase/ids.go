@@ -44,6 +44,10 @@ func ExamplesOf(r *description.Route) []*Case {
 	}
 
 	examples := []*Case{{Route: r}}
+	if r.Area.IsUnrecorded {
+		return examples
+	}
+
 	if r.Shows == nil {
 		examples = append(examples, &Case{Route: r, Expects: SameWording})
 	}

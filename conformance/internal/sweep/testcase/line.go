@@ -17,6 +17,9 @@ type Line struct {
 	Served []string
 	// Steps has the route with which other cases send an operation, by its name or by its name and variant.
 	Steps map[string]*description.Route
+
+	// area is nil unless the steps are those of an unrecorded area.
+	area *description.Area
 }
 
 // NewLine returns the release line with a name such as "2.5".
@@ -41,6 +44,9 @@ func NewLine(name string) *Line {
 
 // Serves reports whether the line has a route with its default settings.
 func (l *Line) Serves(r *description.Route) bool {
+	if r.Area.IsUnrecorded {
+		return r.Area.Releases == "" || release.MustRange(r.Area.Releases).Contains(l.Release)
+	}
 	return l.Has(r.Feature()) && slices.Contains(l.Served, r.String())
 }
 
@@ -48,11 +54,11 @@ func (l *Line) Serves(r *description.Route) bool {
 func (l *Line) Parse(texts []string) (steps []Step) {
 	for _, text := range texts {
 		name, with, _ := strings.Cut(text, " ")
-		switch {
+		switch route := l.routeOfStep(name); {
 		case name == Pause || name == Reload:
 			steps = append(steps, Step{Wait: name})
-		case l.Steps[name] != nil:
-			steps = append(steps, Step{Route: l.Steps[name], With: ParseVariables(with)})
+		case route != nil:
+			steps = append(steps, Step{Route: route, With: ParseVariables(with)})
 		}
 	}
 	return steps

@@ -17,7 +17,10 @@ const (
 
 // ObstacleTo returns why a case must not be sent to the server, "" if it may.
 func (d *Deployment) ObstacleTo(c *Case) string {
-	if c.Route.API == description.Console && !d.HasConsole {
+	if c.Route.Area.IsUnrecorded && !d.HasOwnStorage {
+		return NoOwnStorage
+	}
+	if !d.HasConsole && c.Sends(func(r *description.Route) bool { return r.API == description.Console }) {
 		return noConsole
 	}
 	if reason := d.obstacleInDeployment(c); reason != "" {
@@ -89,7 +92,9 @@ func (c *Case) isHarmless() bool {
 // Features returns the features that the requests of a case need.
 func (c *Case) Features() (all []string) {
 	for _, s := range c.Requests() {
-		all = append(all, s.Route.Feature())
+		if feature := s.Route.Feature(); feature != "" {
+			all = append(all, feature)
+		}
 	}
 	slices.Sort(all)
 	return slices.Compact(all)
