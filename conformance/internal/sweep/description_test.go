@@ -18,7 +18,7 @@ import (
 // checksByRoute returns the ids of the checks that send each described route.
 func checksByRoute() map[string][]string {
 	checks := map[string][]string{}
-	for _, r := range description.Load().Routes {
+	for _, r := range slices.Concat(description.Load().Routes, new(Sweep).unrecordedRoutes()) {
 		checks[r.String()] = append(checks[r.String()], "`"+testcase.ExamplesOf(r)[0].Check()+"`")
 	}
 	return checks
@@ -34,9 +34,9 @@ func TestEachRouteIsDescribedOrOmitted(t *testing.T) {
 			lines[route] = append(lines[route], name)
 		}
 	}
-	for route := range checks {
-		if lines[route] == nil {
-			t.Errorf("%s is described, but no line serves it", route)
+	for _, r := range description.Load().Routes {
+		if lines[r.String()] == nil {
+			t.Errorf("%s is described, but no line serves it", r)
 		}
 	}
 
@@ -106,7 +106,7 @@ func TestEachCaseHasOneIDAndOneCheck(t *testing.T) {
 		}
 
 		ids := map[string]bool{}
-		for _, byCheck := range []map[string][]*testcase.Case{s.standard.ByCheck, s.standard.Unjudged()} {
+		for _, byCheck := range []map[string][]*testcase.Case{s.standard.ByCheck, s.standard.Unjudged(), s.unrecorded()} {
 			for check, cases := range byCheck {
 				for _, c := range cases {
 					if !checks[check] || (ids[c.ID()] && c.Expects != testcase.SameWording) {

@@ -126,6 +126,7 @@ func (d *Distribution) properties(p process.Place, s Settings) map[string]string
 		port = "nacos.server.main.port"
 		contextPath = "nacos.server.contextPath"
 		headerSize = "server.max-http-request-header-size"
+		set("false", "nacos.plugin.ai-pipeline.enabled") // a pipeline would run a program for each item that the sweep submits
 	}
 	set(strconv.Itoa(int(p.Address.Port())), port)
 	set(s.ContextPath, contextPath)
