@@ -64,7 +64,7 @@ func TestADescriptionIsEnoughForAGate(t *testing.T) {
 	const write = "custom.sweep.acme-save-note.http"
 	g := gomega.NewWithT(t)
 	kept := NewBaseline()
-	o := Options{Options: engine.Options{Select: []string{"custom", "ai", "plugin"}}, Operations: exampleOperations(t), Keep: kept}
+	o := Options{Options: engine.Options{Select: []string{"custom", "ai.sweep.upload-skill"}}, Operations: exampleOperations(t), Keep: kept}
 	runDescribed(t, o, "new")
 	g.Expect(kept.file.Cases).To(gomega.HaveKey("acme-save-note.http in the state deleted"))
 	g.Expect(kept.file.Cases).NotTo(gomega.HaveKey(gomega.ContainSubstring("skill")))

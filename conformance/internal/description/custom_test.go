@@ -27,7 +27,7 @@ func TestEachMistakeHasItsLine(t *testing.T) {
 		{"given: saved", "undo: [a]", ":18: operations[1]: expected one of the keys"},
 		{"{id}", "{di}", ":2: expected {id}"},
 		{"{id}", "{note}", ":2: expected a parameter whose own values"},
-		{"content=old", "content={content}", ":6: expected a parameter whose own values"},
+		{"acme-save-note content=old", `"acme-save-note content={content}"`, ":6: expected a parameter whose own values"},
 		{"content=old", "content=two words", ":6: expected KEY=VALUE"},
 		{"  note:", "  id:", ":2: expected a key that is not reserved"},
 		{"all: dataId", "v9: dataId", ":2: expected all, http"},
