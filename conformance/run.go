@@ -201,6 +201,7 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 	if generated != nil {
 		generated.Select(planned)
 		o.Header.Statements = append(o.Header.Statements, generated.LeftOut()...)
+		generated.Describe(&o.Header)
 	}
 	dropDoubt(&o.Header.Target, o.Source.Target().DoubtNote(), planned)
 	if o.Baseline != nil {

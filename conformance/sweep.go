@@ -26,7 +26,7 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 		Excluded: excluded.reason, ExcludedBy: excluded.obstacle, HasConsole: target.Console != "", HasLog: target.SQLErrors != nil,
 		IsStarted: isStarted, MayLeaveData: o.Destructive || isStarted, Forbidden: map[string]string{},
 		IsCluster: isCluster(target, d.shown), Settings: target.Settings, Feature: o.Source.Feature,
-		HasLogin: target.User != "", ToolVersion: o.Header.Tool.Version, HasOwnStorage: hasOwnStorage(o.Source, d.shown),
+		HasLogin: target.User != "", ToolVersion: o.Header.Tool.Version, Jars: target.Jars, HasOwnStorage: hasOwnStorage(o.Source, d.shown),
 	}
 	if o.Operations != nil {
 		options.Described = o.Operations.area

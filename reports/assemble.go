@@ -12,6 +12,7 @@ func Assemble(log *Log) *Run {
 	run := &Run{
 		Schema: ReportSchema, Kind: h.Kind, Tool: h.Tool, Target: h.Target, Line: h.Line, Mode: h.Mode, Selection: h.Selection,
 		Command: h.Command, CommandEnd: h.CommandEnd, Environment: h.Environment, Start: h.Start, Preparation: h.Preparation, Seed: h.Seed,
+		Routes:       h.Routes,
 		Stop:         stopOf(log),
 		Statements:   slices.Concat(h.Statements, log.Statements),
 		Checks:       checkResults(log),

@@ -86,6 +86,8 @@ type Difference struct {
 	// IsLoss is true if those errors are lost writes or wrong data, and IsOpenAccess if they are forbidden requests that were carried out.
 	IsLoss       bool `json:"loss,omitempty"`
 	IsOpenAccess bool `json:"openAccess,omitempty"`
+	// IsDeclared is true if the jars of the builds differ in a route. Such a difference needs no repetition.
+	IsDeclared bool `json:"declared,omitempty"`
 	// IsEffect is true if a read after the request of the case differs.
 	IsEffect bool `json:"effect,omitempty"`
 	// Requests are that request and that read, as lines of a shell script, in which gRPC payloads are comments. Setup creates their data.
@@ -112,6 +114,7 @@ const (
 	ChangedBehaviour DifferenceKind = "behaviour"
 	NewProperty      DifferenceKind = "new-property"
 	NewWording       DifferenceKind = "new-wording"
+	NewRoute         DifferenceKind = "new-route"
 	TowardsNacos     DifferenceKind = "towards-nacos"
 	FailureGone      DifferenceKind = "failure-gone"
 )

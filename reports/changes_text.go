@@ -14,7 +14,7 @@ import (
 )
 
 var differenceWords = map[DifferenceKind]string{
-	NewProperty: "new property", NewWording: "new wording", TowardsNacos: "closer to Nacos", FailureGone: "fixed",
+	NewProperty: "new property", NewWording: "new wording", TowardsNacos: "closer to Nacos", FailureGone: "fixed", NewRoute: "new route",
 }
 
 func (d Difference) word() string {

@@ -40,6 +40,8 @@ type Run struct {
 	Baseline *BaselineRun `json:"baseline,omitempty"`
 	// Suspects are the differences and the new failures that the run has repeated. Cleared differences are only in this list.
 	Suspects []Suspect `json:"suspects,omitempty"`
+	// Routes are the routes that the build declares. Only a sweep of a distribution has them.
+	Routes []Route `json:"routes,omitempty"`
 	// Statements are what readers must know besides the verdicts.
 	Statements []Statement `json:"statements,omitempty"`
 	Summary    Summary     `json:"summary"`

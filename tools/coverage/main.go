@@ -1,6 +1,5 @@
 // Command coverage runs nacos-tck on an unpacked distribution of Nacos under JaCoCo, and lists the methods and branches of its
-// controllers and gRPC handlers that the run does not reach. It also writes all routes of those classes to
-// DIR/DISTRIBUTION.routes. It needs a JDK and Maven.
+// controllers and gRPC handlers that the run does not reach. It needs a JDK and Maven.
 //
 //	coverage -tck bin/nacos-tck -work DIR DISTRIBUTION [flags of nacos-tck conformance]
 //
@@ -50,10 +49,6 @@ func measure(tck, work string, args []string) error {
 	cli, cliErr := fetch(work, "org.jacoco.cli", "nodeps")
 	stem := filepath.Join(work, filepath.Base(dist))
 	if err := errors.Join(agentErr, cliErr, extractModules(dist, stem)); err != nil {
-		return err
-	}
-
-	if err := writeRoutes(stem, stem+".routes"); err != nil {
 		return err
 	}
 

@@ -14,6 +14,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/routes"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
@@ -53,6 +54,10 @@ type File struct {
 	// Unordered has the lists that the server has shown in several orders, and Sampled the lists that it has shown often enough to tell.
 	Unordered set `json:"unordered"`
 	Sampled   set `json:"sampled"`
+	// Routes is nil unless the server was a distribution, and in files up to release 0.7.0.
+	Routes *routes.List `json:"routes,omitempty"`
+	// HasOtherPaths is true if the further servers had other context paths. Errors repeat the path, so a later run must do the same.
+	HasOtherPaths bool `json:"otherPaths,omitempty"`
 
 	mu    *sync.Mutex
 	clock *clock

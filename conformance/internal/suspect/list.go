@@ -82,7 +82,9 @@ func (l *List) entriesOf(run *reports.Run) (entries [][]*suspect) {
 	for _, e := range run.FailingEntries() {
 		var members []*suspect
 		for _, d := range e.Differences {
-			members = append(members, l.add(ofDifference(d)))
+			if !d.IsDeclared {
+				members = append(members, l.add(ofDifference(d)))
+			}
 		}
 		for _, c := range e.Checks {
 			members = append(members, l.add(ofFailure(c, l.baseline)))

@@ -4,23 +4,26 @@ package sweep
 
 import (
 	"flag"
-	"os"
-	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/routes"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/launch/dist"
 )
 
-var routesFlag = flag.String("routes", "", "a file of tools/coverage, such as nacos-server-2.5.1.routes")
+var routesFlag = flag.String("routes", "", "a distribution, such as nacos-server-2.5.1.zip")
 
 // TestRealRoutes compares the description with the routes that the classes of a distribution declare.
 func TestRealRoutes(t *testing.T) {
-	version := strings.TrimSuffix(strings.TrimPrefix(filepath.Base(*routesFlag), "nacos-server-"), ".routes")
-	list := strings.ReplaceAll(string(must(os.ReadFile(*routesFlag))), "ANY ", "GET ")
-	official := strings.Split(strings.TrimSpace(list), "\n")
+	build := must(dist.Open(t.Context(), *routesFlag, t.TempDir()))
+	version := build.Version
+
+	official := []string{"ServerCheckRequest"} // Nacos answers it without a handler
+	for _, r := range must(routes.Read(build.Jars())).Routes {
+		official = append(official, routes.AsDescribed(r.Name()))
+	}
 	checks, reasons := checksByRoute(), description.Omissions(official)
 
 	for _, route := range official {

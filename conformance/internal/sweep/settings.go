@@ -21,8 +21,14 @@ import (
 
 const onlyInGates = "the check needs --out or --baseline"
 
+// hasOtherPaths reports whether the further servers get other context paths. They keep the paths of the baseline, to be comparable.
+func (s *Sweep) hasOtherPaths() bool {
+	return len(s.options.Jars) > 0 && (s.options.Baseline == nil || s.options.Baseline.HasOtherPaths)
+}
+
 func (s *Sweep) settingScenarios() (all []engine.Scenario[*fixtures.Target]) {
 	for _, server := range testcase.FurtherServers(s.options.Subject.Release, s.options.HasLogin) {
+		server.HasOtherPaths = s.hasOtherPaths()
 		all = append(all, engine.Scenario[*fixtures.Target]{
 			ID: server.ScenarioID(), Class: engine.Shared, Need: engine.NeedsCPU, Server: server.Spec(),
 			Duration: time.Minute, Waiting: s.timeLimit(),
@@ -42,10 +48,13 @@ func (s *Sweep) plannedOn(server *testcase.FurtherServer) testcase.ServerCases {
 	isUnplanned := func(c *testcase.Case) bool { return !s.planned[c.Check()] || s.oracle.IsLeftOut(c) }
 	onNewServer, withData := s.line.ListCasesOn(server)
 
+	described := s.describedCases()
+	others := slices.Concat(s.line.CasesOn(server, s.casesOf), testcase.CallerCasesOn(server, described), s.deployment.StateCasesOn(server, described))
+
 	return testcase.ServerCases{
 		OnNewServer: slices.DeleteFunc(onNewServer, isUnplanned),
 		WithData:    slices.DeleteFunc(withData, isUnplanned),
-		Others:      slices.DeleteFunc(s.line.CasesOn(server, s.casesOf), isUnplanned),
+		Others:      slices.DeleteFunc(others, isUnplanned),
 	}
 }
 
@@ -75,6 +84,14 @@ func (s *Sweep) settingChecks() (all []engine.Check) {
 		all = append(all, s.checkOn(servers[0], testcase.RoutesCheck(a), "answer ordinary requests as in the baseline, also with other settings"))
 	}
 
+	withLogin := servers[slices.IndexFunc(servers, (*testcase.FurtherServer).HasLogin)]
+	all = append(all,
+		s.checkOn(withLogin, testcase.NoTokenCheck, "answer requests without a token as in the baseline, also with other settings"),
+		s.checkOn(withLogin, testcase.ServerRightsCheck, "let the same users change the whole server as in the baseline"),
+		s.checkOn(servers[0], testcase.StateAfterSwitchesCheck, "report the same state after each switch as in the baseline"),
+		s.checkOn(servers[0], testcase.StateWhenDownCheck, "report the same state as in the baseline while its status is DOWN"),
+		s.checkOn(servers[1], testcase.StateWithLimitsCheck, "report the same state as in the baseline, also with other limits"))
+
 	for _, setting := range description.LoadSettings().Settings {
 		at := slices.IndexFunc(servers, func(server *testcase.FurtherServer) bool { return server.SendsCasesOf(setting) })
 		check := s.checkOn(servers[at], testcase.SettingCheck(setting.Name), "obey the setting "+setting.Name+" as in the baseline")
@@ -90,13 +107,18 @@ func (s *Sweep) settingChecks() (all []engine.Check) {
 
 // checkOn returns a check that compares the cases of a further server with the baseline.
 func (s *Sweep) checkOn(server *testcase.FurtherServer, id, duty string) engine.Check {
+	return s.comparingCheck(server.ScenarioID(), id, duty)
+}
+
+// comparingCheck returns a check whose cases only a baseline judges.
+func (s *Sweep) comparingCheck(scenario, id, duty string) engine.Check {
 	reason := s.options.Excluded
 	if !s.keepsAnswers() {
 		reason = cmp.Or(reason, onlyInGates)
 	}
 
 	return engine.Check{
-		ID: id, Requirement: id[:strings.LastIndex(id, ".")], Scenarios: []string{server.ScenarioID()}, WithFaults: true,
+		ID: id, Requirement: id[:strings.LastIndex(id, ".")], Scenarios: []string{scenario}, WithFaults: true,
 		Rule: engine.Rule{
 			Description: "The server should " + duty + ".", Expected: "the answers and effects of the baseline",
 			Level: reports.Should, Tier: "complete", Sources: s.sources(),

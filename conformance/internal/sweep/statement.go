@@ -1,15 +1,11 @@
 package sweep
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -24,7 +20,7 @@ func Statements(run *reports.Run) []reports.Statement {
 	if len(results) == 0 {
 		return nil
 	}
-	return slices.Concat(warnings(run), customWarning(run), incompleteBaseline(run), repetitionNote(run), []reports.Statement{untestedRoutes(run.Line, results)})
+	return slices.Concat(warnings(run), customWarning(run), incompleteBaseline(run), repetitionNote(run), []reports.Statement{coverage(run, results)})
 }
 
 // reasonsWith returns the reasons of the checks with a reason code.
@@ -72,42 +68,6 @@ func repetitionNote(run *reports.Run) []reports.Statement {
 		Topic: reports.TopicRecordedAgain, Kind: reports.StatementNote, Details: details,
 		Text: fmt.Sprintf("In %d checks, generated requests have passed only when they were repeated with longer waits.", len(details)),
 	}}
-}
-
-func untestedRoutes(line string, results map[string]reports.CheckResult) reports.Statement {
-	all := testcase.NewLine(line)
-	reasons := description.Omissions(all.Served)
-	isTested := map[string]bool{}
-
-	for _, r := range description.Load().Routes {
-		if !all.Serves(r) {
-			continue
-		}
-		route, result := r.String(), results[testcase.ExamplesOf(r)[0].Check()]
-		isTested[route] = isTested[route] || result.Verdict == reports.Pass || result.Verdict == reports.Fail
-		reasons[route] = cmp.Or(result.Reason, "not selected")
-	}
-
-	tested := 0
-	untested := map[string][]string{} // by reason
-	for _, route := range all.Served {
-		if isTested[route] {
-			tested++
-			continue
-		}
-		reason := cmp.Or(reasons[route], "Nacos "+all.Version+" does not serve them by default")
-		untested[reason] = append(untested[reason], route)
-	}
-
-	share := fmt.Sprintf("Generated requests (--select sweep) have tested %d of the %d routes of release line %s.", tested, len(all.Served), line)
-	statement := reports.Statement{Topic: reports.TopicSweep, Kind: reports.StatementNote, Text: share + " Left out:", ShortText: share}
-	for _, reason := range slices.Sorted(maps.Keys(untested)) {
-		routes := untested[reason]
-		detail := fmt.Sprintf("%d of them: %s", len(routes), reason)
-		statement.ShortDetails = append(statement.ShortDetails, detail)
-		statement.Details = append(statement.Details, detail+" ("+strings.Join(routes, ", ")+")")
-	}
-	return statement
 }
 
 // LeftOut returns a statement about the cases of the selected checks that are not sent, to protect the server.

@@ -16,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/routes"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/aging"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
@@ -61,6 +62,8 @@ type Options struct {
 	// NoDatabase is why the checks of data in the database do not apply, or empty.
 	NoDatabase string
 	HasConsole bool
+	// Jars have the code of the server, if it is a distribution.
+	Jars []string
 	// HasLogin is true if the run logs in to its first server.
 	HasLogin bool
 	// HasLog is true if the run can read the errors in the log of the server.
@@ -100,6 +103,8 @@ type Sweep struct {
 	planned  map[string]bool
 	// unrecorded returns the cases of the unrecorded areas by check.
 	unrecorded func() map[string][]*testcase.Case
+	// declared returns the routes in the jars, or nil.
+	declared func() (*routes.List, error)
 	// intercept lets the generated mutants change requests and answers.
 	intercept func(next send.Transport) send.Transport
 }
@@ -125,6 +130,7 @@ func newSweep(o Options, standard *judge.Standard) *Sweep {
 	}
 
 	s := &Sweep{options: o, line: standard.Line, standard: standard, deployment: d, oracle: oracle}
+	s.declared = sync.OnceValues(o.readRoutes)
 	s.unrecorded = sync.OnceValue(s.newUnrecordedCases)
 	return s
 }
@@ -158,6 +164,9 @@ func (s *Sweep) casesOf(check string) []*testcase.Case {
 	if !s.keepsAnswers() {
 		return s.standard.ByCheck[check]
 	}
+	if check == testcase.EnoughRightsCheck || check == testcase.MissingRightCheck {
+		return s.rightsCases(check)
+	}
 	return slices.Concat(s.standard.ByCheck[check], s.standard.Unjudged()[check], s.unrecorded()[check])
 }
 
@@ -173,6 +182,9 @@ func (s *Sweep) Select(plan reports.Plan) {
 		}
 	}
 
+	if s.keepsAnswers() && s.options.Round == nil {
+		s.options.Answers.HasOtherPaths = s.hasOtherPaths()
+	}
 	if s.options.Round != nil && s.options.IsStarted {
 		s.addBlankUsers()
 	}
@@ -211,7 +223,7 @@ func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 		suite.Scenarios = append(suite.Scenarios, s.scenario(a, testcase.NoRisk))
 	}
 
-	suite.Scenarios = append(suite.Scenarios, s.restartScenario())
+	suite.Scenarios = append(suite.Scenarios, s.restartScenario(), s.routesScenario())
 	suite.Scenarios = append(suite.Scenarios, s.settingScenarios()...)
 	suite.Scenarios = append(suite.Scenarios, s.logScenarios()...)
 	suite.Scenarios = append(suite.Scenarios, s.oldDataScenarios()...)
@@ -230,7 +242,8 @@ func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 		suite.Checks = append(suite.Checks, s.restartCheck(item))
 	}
 	suite.Checks = append(suite.Checks, s.settingChecks()...)
-	suite.Checks = append(suite.Checks, s.manyConfigsCheck())
+	suite.Checks = append(suite.Checks, s.manyConfigsCheck(), s.routesCheck())
+	suite.Checks = append(suite.Checks, s.rightsChecks()...)
 	suite.Checks = append(suite.Checks, s.logChecks()...)
 	suite.Checks = append(suite.Checks, s.oldDataChecks()...)
 	suite.Checks = append(suite.Checks, s.unrecordedChecks()...)
@@ -266,6 +279,7 @@ func OptionsOf(log *reports.Log) Options {
 	return Options{
 		Subject: Subject{Release: log.Header.Line}, HasLogin: hadLogin(log.Plan), IsStarted: hasOldData,
 		HasConsole: true, HasLog: true, MayLeaveData: true, HasOwnStorage: true, Answers: baseline.New(),
+		Jars: []string{"the jars of the recorded run"}, // only scenarios open them
 	}
 }
 

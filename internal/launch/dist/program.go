@@ -31,6 +31,8 @@ type Settings struct {
 	Properties map[string]string
 	// Files has the contents of further files, by their paths in the home directory.
 	Files map[string]string
+	// ConsoleContextPath is empty for none.
+	ConsoleContextPath string
 	// ContextPath is "/" for none.
 	ContextPath    string
 	Authentication bool
@@ -121,7 +123,7 @@ func (d *Distribution) args(j java, p process.Place, s Settings, code ...string)
 	if d.StartsConsole(s) {
 		system[deploymentType] = "merged"
 		system[consolePort] = strconv.Itoa(int(ConsoleOf(p.Address).Port()))
-		system[consoleContextPath] = ""
+		system[consoleContextPath] = s.ConsoleContextPath
 	}
 	if len(p.Members) > 1 && p.Database.Name == "" && s.Properties["db.url.0"] == "" {
 		system["embeddedStorage"] = "true"

@@ -220,6 +220,7 @@ func (f *conformanceFlags) limited(source fixtures.Source, needs target.Options)
 	t.Restart = nil
 	t.KillAndStart = nil
 	t.SQLErrors = nil
+	t.Jars = nil
 	t.StoresData = false
 	t.Console = ""
 	return closing{fixtures.NewRemote(&t, needs.Unsupported...), source.Close}

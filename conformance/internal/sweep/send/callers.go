@@ -2,6 +2,7 @@ package send
 
 import (
 	"context"
+	"fmt"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
@@ -10,12 +11,33 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
-// logIn gets the tokens of the users that the attempt has created.
-func (a *Attempt) logIn(ctx context.Context) {
+// sharedByCallers returns the state with the account of the caller of a case, and its steps.
+func (r *Run) sharedByCallers(c *testcase.Case) (sharedState, []testcase.Step) {
+	area := description.Load().Operations["login"].Area
+	state := sharedState{area: area, name: testcase.CallersState, hasOwnSpace: true}
+
+	switch {
+	case c.Check() == testcase.NoTokenCheck:
+		return sharedState{area: area, hasOwnSpace: true}, nil
+	case c.Caller.Rights == nil:
+		return state, r.Line.Parse(area.States[testcase.CallersState])
+	}
+
+	state.rights = fmt.Sprint(c.Caller.Rights)
+	return state, r.Line.StepsToGrant(c.Caller.Rights)
+}
+
+// logIn gets the tokens of the users that the attempt has created for a caller.
+func (a *Attempt) logIn(ctx context.Context, caller *testcase.Caller) {
+	created := testcase.Callers
+	if caller.Rights != nil {
+		created = []testcase.Caller{*caller}
+	}
+
 	a.tokens = map[string]wire.Credentials{"forger": client.Token("forged")}
 	login := a.run.Line.Steps["login"]
 
-	for _, who := range testcase.Callers {
+	for _, who := range created {
 		if !who.HasAccount || a.Observed.Blocked != "" {
 			continue
 		}

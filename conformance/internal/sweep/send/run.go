@@ -113,7 +113,7 @@ func (r *Run) httpClient(isConsole bool, credentials wire.Credentials) *wire.HTT
 		o.Credentials = credentials
 		if isConsole {
 			o.Address = r.Target.Console
-			o.ContextPath = ""
+			o.ContextPath = r.Target.ConsoleContextPath
 		}
 		r.clients[key] = wire.NewHTTPClient(o)
 	}
@@ -163,6 +163,8 @@ type sharedState struct {
 	name string
 	// namespace describes the namespace of its data, if that is not the ordinary one.
 	namespace string
+	// rights describes the rights of its user, in a state for testcase.Grantee.
+	rights string
 	// hasOwnSpace is true if no other state is in its namespace, so that its lists do not show the data of other cases.
 	hasOwnSpace bool
 }
@@ -177,8 +179,7 @@ func (r *Run) shared(c *testcase.Case) (sharedState, []testcase.Step) {
 	case c.Form == testcase.Sequence:
 		return sharedState{area: area}, nil
 	case c.Class == testcase.ByCaller:
-		area = description.Load().Operations["login"].Area
-		return sharedState{area: area, name: testcase.CallersState, hasOwnSpace: true}, r.Line.Parse(area.States[testcase.CallersState])
+		return r.sharedByCallers(c)
 	case c.Route.IsWrite():
 		return sharedState{area: area, name: c.Route.Needs, hasOwnSpace: c.Route.Needs != ""}, r.Line.Parse(area.States[c.Route.Needs])
 	}
@@ -243,7 +244,7 @@ func (a *Attempt) createShared(ctx context.Context, state sharedState, steps []t
 	switch {
 	case state.area.IsUnrecorded: // a user's states can have any name
 	case state.name == testcase.CallersState:
-		a.logIn(ctx)
+		a.logIn(ctx, example.Caller)
 	case state.name == twinsState:
 		a.run.waitOutVisibility(ctx) // hundreds of cases would have to be repeated
 	}

@@ -83,7 +83,7 @@ func tokenInScript(who *testcase.Caller) string {
 
 // keepingAnswer makes a step of the set-up store the token or the id that later requests need.
 func keepingAnswer(r *description.Route, command string) string {
-	for _, who := range testcase.Callers {
+	for _, who := range append([]testcase.Caller{testcase.Grantee}, testcase.Callers...) {
 		if r.Name == "login" && strings.Contains(command, "tck-"+who.Name+"-") {
 			return assignment(who.Name, "TOKEN=; "+command, "accessToken")
 		}

@@ -3,6 +3,7 @@ package send
 import (
 	"context"
 	"maps"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
@@ -33,14 +34,21 @@ func (a *Attempt) sendSequence(ctx context.Context, c *testcase.Case) {
 		}
 
 		answer := a.sendAsCaller(ctx, s)
-		if result := view.OutcomeOf(s.Route, answer.Answer); result != compare.Accepted {
+		result := view.OutcomeOf(s.Route, answer.Answer)
+		hasYielded := a.TakeYields(s.Route, answer.Body)
+		if result != compare.Accepted || !hasYielded {
 			a.block(s, answer, result)
 			return
 		}
 	}
 
+	changesOfState := len(a.changes)
+	a.Cleanup = c.Cleanup
 	a.request = len(a.sent)
 	a.Whole.Answer = a.answerTo(ctx, c, testcase.Step{Route: c.Route, With: c.ForRequestAndReads})
+	if c.Route.ChangesServer && a.Whole.Answer.Outcome == compare.Refused {
+		a.refused = a.changes[changesOfState:] // the server would refuse the undo too
+	}
 
 	for _, s := range c.Reads {
 		if s.Route == nil {
@@ -53,12 +61,27 @@ func (a *Attempt) sendSequence(ctx context.Context, c *testcase.Case) {
 
 // waitInSequence also waits in a case that runs alone, and until a slow server has caught up.
 func (a *Attempt) waitInSequence(ctx context.Context, kind string) {
-	if kind == testcase.Reload {
+	switch kind {
+	case testcase.UntilDown, testcase.UntilUp:
+		a.awaitStatus(ctx, kind)
+		return
+	case testcase.Reload:
 		poll.Sleep(ctx, reloadTime)
 		a.waits[len(a.sent)-1] += reloadTime
 	}
 
 	a.catchUp(ctx)
+}
+
+// awaitStatus waits until the server reports a status. If it never does, the reads after the wait show that.
+func (a *Attempt) awaitStatus(ctx context.Context, status string) {
+	const period = 5 * time.Second // of the job in Nacos
+	metrics := testcase.AsServer(a.run.Line.Steps["get-metrics"])
+	probe := a.run.NewAttempt(a.pace)
+
+	poll.Until(ctx, 3*period, 250*time.Millisecond, func() bool { return strings.Contains(probe.Send(ctx, metrics, nil).Body, `"`+status+`"`) })
+	a.discard(probe.Discarded)
+	a.waits[len(a.sent)-1] += period + time.Second
 }
 
 func (a *Attempt) answerTo(ctx context.Context, c *testcase.Case, s testcase.Step) baseline.Answer {

@@ -28,7 +28,7 @@ func (r *Run) RecordSettings(ctx context.Context, server *testcase.FurtherServer
 
 	onNewServer := r.sendable(planned.OnNewServer)
 	withData := r.sendable(planned.WithData)
-	cases := r.sendable(planned.Others)
+	cases := r.withoutAbsentAreas(ctx, r.sendable(planned.Others), rec)
 
 	writes := description.LoadSettings().FirstWrites
 	if server.Name == description.FeaturesServer {
@@ -57,10 +57,28 @@ func (r *Run) RecordSettings(ctx context.Context, server *testcase.FurtherServer
 		col.decide(withData) // they count as undecided
 	}
 
-	// The cases that change the whole server come last.
-	col.SendAll(ctx, slices.DeleteFunc(slices.Clone(cases), func(c *testcase.Case) bool { return c.Risk == testcase.SpoilsServer }))
-	col.SendAll(ctx, slices.DeleteFunc(slices.Clone(cases), func(c *testcase.Case) bool { return c.Risk != testcase.SpoilsServer }))
+	for _, together := range inStages(cases) {
+		col.SendAll(ctx, together)
+	}
 	col.writeComparisons(all, rec)
+}
+
+// inStages puts the cases that change the whole server last. Cases with accounts to create, and the status DOWN, get a stage each.
+func inStages(cases []*testcase.Case) [][]*testcase.Case {
+	var harmless, ofUsers, changing, down []*testcase.Case
+	for _, c := range cases {
+		switch {
+		case c.Risk != testcase.SpoilsServer:
+			harmless = append(harmless, c)
+		case c.Check() == testcase.ServerRightsCheck:
+			ofUsers = append(ofUsers, c)
+		case c.Check() == testcase.StateWhenDownCheck:
+			down = append(down, c)
+		default:
+			changing = append(changing, c)
+		}
+	}
+	return [][]*testcase.Case{harmless, ofUsers, changing, down}
 }
 
 // sendable returns the cases that the server can get. Cases that run alone come last, so that no case waits
@@ -69,7 +87,7 @@ func (r *Run) sendable(cases []*testcase.Case) []*testcase.Case {
 	var beside, alone []*testcase.Case
 	for _, c := range cases {
 		lacksGRPC := c.OpensConnection() && r.Deployment.Feature(fixtures.GRPC) != fixtures.Answered
-		lacksConsole := c.Route.API == description.Console && r.Target.Console == ""
+		lacksConsole := r.Target.Console == "" && c.Sends(func(r *description.Route) bool { return r.API == description.Console })
 
 		switch {
 		case lacksGRPC || lacksConsole || r.Deployment.ObstacleTo(c) != "":

@@ -11,8 +11,10 @@ type Caller struct {
 	Name, description string
 	// Permitted are the values of Operation.Access that the caller has for the data of the cases.
 	Permitted []string
-	// HasAccount is true for the users that the state CallersState creates.
+	// HasAccount is true for the users that a shared state creates.
 	HasAccount bool
+	// Rights are only set for the Grantee.
+	Rights []Right
 }
 
 const (
@@ -20,9 +22,11 @@ const (
 	CallersState = "callers"
 )
 
+var nobody = Caller{Name: "nobody", description: "without a token"}
+
 // Callers send the cases of the class ByCaller.
 var Callers = []Caller{
-	{Name: "nobody", description: "without a token"},
+	nobody,
 	{Name: "forger", description: "with an invalid token"},
 	{Name: "stranger", description: "from a user of another namespace", HasAccount: true},
 	{Name: "reader", description: "from a user who may only read", Permitted: []string{"read"}, HasAccount: true},

@@ -15,8 +15,10 @@ import (
 
 // FurtherServer is a server with other settings than the first server of the run.
 type FurtherServer struct {
-	Name     string
-	hasLogin bool
+	Name string
+	// HasOtherPaths gives the server and its console other context paths.
+	HasOtherPaths bool
+	hasLogin      bool
 	// settings has the rows of the table that are for this server and its release.
 	settings []description.Setting
 }
@@ -55,6 +57,9 @@ func (f *FurtherServer) SendsCasesOf(setting description.Setting) bool {
 	return setting.Server == f.Name
 }
 
+// HasLogin is true for exactly one of the two servers.
+func (f *FurtherServer) HasLogin() bool { return f.hasLogin }
+
 // ScenarioID returns the id of the scenario that runs on the server.
 func (f *FurtherServer) ScenarioID() string { return Area + ".other-" + f.Name }
 
@@ -75,6 +80,11 @@ func (f *FurtherServer) Spec() *engine.Server {
 	for _, setting := range f.settings {
 		maps.Copy(spec.Properties, setting.Properties)
 		maps.Copy(spec.Files, setting.Files)
+	}
+
+	if f.HasOtherPaths {
+		spec.Properties[fixtures.ContextPathProperty] = "/other"
+		spec.Properties[fixtures.ConsoleContextPathProperty] = "/ui"
 	}
 	return spec
 }
@@ -111,6 +121,28 @@ func ordinaryCasesOn(server *FurtherServer, casesOf func(check string) []*Case) 
 	return all
 }
 
+// NoTokenCheck has the request of each route without a token, on the further server with a login.
+const NoTokenCheck = "ops." + Area + ".settings.without-token"
+
+// CallerCasesOn returns the cases of NoTokenCheck and ServerRightsCheck for the ordinary cases among some cases.
+func CallerCasesOn(server *FurtherServer, described []*Case) []*Case {
+	if !server.hasLogin {
+		return nil
+	}
+
+	all := slices.DeleteFunc(RightsCases(described), func(c *Case) bool { return c.Check() != ServerRightsCheck })
+	for _, c := range described {
+		if c.Name == Ordinary {
+			all = append(all, c.sentBy(&nobody, NoTokenCheck, nobody.description))
+		}
+	}
+
+	for _, c := range all {
+		c.Name += ", " + server.String()
+	}
+	return server.scheduled(all)
+}
+
 func (c *Case) copyFor(server *FurtherServer, check string) *Case {
 	copied := *c
 	copied.Name = server.String()
@@ -139,9 +171,13 @@ func (l *Line) effectCases(server *FurtherServer, setting description.Setting) (
 		title := fmt.Sprintf("(%s: %s) %s", setting.Name, name, server)
 		all = append(all, l.sequences(title, SettingCheck(setting.Name), setting.Cases[name])...)
 	}
+	return server.scheduled(all)
+}
 
+// scheduled lets cases with a connection run alone if the server counts connections.
+func (f *FurtherServer) scheduled(all []*Case) []*Case {
 	for _, c := range all {
-		if server.Name == description.LimitsServer && c.OpensConnection() { // that server counts connections
+		if f.Name == description.LimitsServer && c.OpensConnection() {
 			c.Schedule = Alone
 		}
 	}
