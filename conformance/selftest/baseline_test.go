@@ -31,6 +31,8 @@ type build struct {
 	change   func(*behaviour.Behaviour)
 	tiers    []string
 	accepted []reports.Acceptance
+
+	operations *conformance.Operations
 }
 
 func rewriting(when, old, replacement string) func(*behaviour.Behaviour) {
@@ -58,7 +60,7 @@ func (b build) test(t *testing.T, baseline *conformance.Baseline, selected ...st
 	withServerOf(t, b.line, []refserver.Option{refserver.WithBehaviour(changed)}, func(t *testing.T, source *embedded.Source) {
 		run = reports.Assemble(record(t, conformance.Options{
 			Source: source, Sweep: true, Options: engine.Options{Select: selected, Tiers: b.tiers}, Header: reports.Header{Line: b.line},
-			Keep: kept, Baseline: baseline, Accepted: b.accepted,
+			Keep: kept, Baseline: baseline, Accepted: b.accepted, Operations: b.operations,
 		}))
 	})
 	return run, writeAndRead(t, kept, t.TempDir())

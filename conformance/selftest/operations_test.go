@@ -1,0 +1,72 @@
+package selftest
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// exampleOperations returns the example of the manual, and an operation that lacks its parameters.
+func exampleOperations(t *testing.T) *conformance.Operations {
+	g := NewWithT(t)
+	page, err := os.ReadFile("../../docs/reference/operations.md")
+	g.Expect(err).To(Succeed())
+
+	_, rest, _ := strings.Cut(string(page), "```yaml")
+	example, _, _ := strings.Cut(rest, "```")
+	path := filepath.Join(t.TempDir(), "operations.yaml")
+	g.Expect(os.WriteFile(path, []byte(example+"  - {name: acme-typo, routes: {http: GET /v3/admin/cs/config}}\n"), 0o600)).To(Succeed())
+
+	operations, err := conformance.ReadOperations(path)
+	g.Expect(err).To(Succeed())
+	return operations
+}
+
+func TestADescriptionIsEnoughForAGate(t *testing.T) {
+	const (
+		write   = "custom.sweep.acme-save-note.http"
+		refused = "custom.sweep.acme-typo.http"
+		absent  = "ai.sweep.upload-skill.v3"
+		probed  = "ai.sweep.list-mcp-servers.v3"
+	)
+	g := NewWithT(t)
+	selected := []string{"custom", absent, probed}
+	haveResult := func(id string, verdict reports.Verdict, reason string) OmegaMatcher {
+		return ContainElement(And(HaveField("ID", id), HaveField("Verdict", verdict), HaveField("Reason", ContainSubstring(reason))))
+	}
+
+	b := build{line: "3.2", operations: exampleOperations(t)}
+	first, kept := b.test(t, nil, selected...)
+
+	narrower := first.Selection
+	narrower.Select = []string{write}
+	g.Expect(kept.CheckSelection(narrower)).To(Succeed())
+
+	same, _ := b.test(t, kept, selected...)
+	g.Expect(same.Exit).To(Equal(reports.ExitExpected))
+	g.Expect(same.Suspects).To(BeEmpty())
+	g.Expect(same.Checks).To(haveResult(write, reports.Pass, "7 cases"))
+	g.Expect(same.Checks).To(haveResult(absent, reports.Inapplicable, "lacks this API"))
+	g.Expect(conformance.NotTested(same)).To(ContainElement(HaveField("Details", ConsistOf(HavePrefix(refused)))))
+
+	b.change = func(changed *behaviour.Behaviour) {
+		changed.Mutation.Rewrites = []behaviour.Rewrite{
+			{When: "^GET", InResponse: true, Old: `"new"`, New: `"old"`},
+			{When: "^GET", InResponse: true, Old: `"code":10000`, New: `"code":10002`},
+			{When: "^GET.*/mcp/list", InResponse: true, Old: `"code":0`, New: `"code":30000`},
+		}
+	}
+	broken, _ := b.test(t, kept, selected...)
+	g.Expect(broken.Exit).To(Equal(reports.ExitFailed))
+	g.Expect(broken.Checks).To(haveResult(write, reports.Fail, `content was "new", and is "old"`))
+	g.Expect(broken.Checks).To(haveResult(refused, reports.Fail, "10002"))
+	g.Expect(broken.Checks).To(haveResult(probed, reports.Fail, "30000"))
+	g.Expect(broken.Checks).To(haveResult("custom.sweep.acme-get-note.grpc", reports.Pass, ""))
+}
