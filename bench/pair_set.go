@@ -9,12 +9,16 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/bench/internal/leak"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
 // DefaultSetLength leaves time to start two servers within a quarter of an hour.
 const DefaultSetLength = 12 * time.Minute
+
+// DirectMemoryOption is the option that both JVMs need for the comparison of their direct memory.
+const DirectMemoryOption = leak.TrackingOption
 
 // SetOptions describe a comparison with several scenarios.
 type SetOptions struct {
@@ -25,6 +29,10 @@ type SetOptions struct {
 	Length    time.Duration
 	// OnlyC1 says that both servers run on Java without its compiler C2. They then reach their final speed within seconds.
 	OnlyC1 bool
+	// Leaks adds the search for leaks, whose time is not part of Length. It can exhaust a server that has a leak.
+	Leaks bool
+	// PIDs are the processes of running servers for that search, or 0.
+	PIDs [2]int
 	// Notify gets lines of progress. It may be nil.
 	Notify func(string)
 }
@@ -56,7 +64,7 @@ type setTest struct {
 // that servers that compile their code have done so for the whole mix. Only the end of ctx gives an error.
 func PairSet(ctx context.Context, o SetOptions, a, b fixtures.Source) (compare.Comparison, error) {
 	length := cmp.Or(o.Length, DefaultSetLength)
-	t := &setTest{SetOptions: o, sources: [2]fixtures.Source{a, b}, end: time.Now().Add(length)}
+	t := &setTest{SetOptions: o, sources: [2]fixtures.Source{a, b}}
 	if t.Notify == nil {
 		t.Notify = func(string) {}
 	}
@@ -69,6 +77,10 @@ func PairSet(ctx context.Context, o SetOptions, a, b fixtures.Source) (compare.C
 	scenarios, notes := t.choose()
 	t.set.Scenarios = len(scenarios)
 	t.set.Max = o.Options.Max
+
+	// The servers clean up after the items of the search while the scenarios run.
+	finishSearch := t.beginSearchForLeaks(ctx)
+	t.end = time.Now().Add(length)
 
 	t.Notify("warming both servers up")
 	warmUp := time.Duration(warmUpShare * float64(length) / float64(max(1, len(scenarios))))
@@ -88,7 +100,21 @@ func PairSet(ctx context.Context, o SetOptions, a, b fixtures.Source) (compare.C
 		}
 		t.add(ctx, s, len(scenarios)-i, failedBefore[s.Name])
 	}
+
+	finishSearch()
 	return t.set.Comparison().WithLosses(lost...).WithNotes(notes...), ctx.Err()
+}
+
+// beginSearchForLeaks returns the function that adds the outcome to the set.
+func (t *setTest) beginSearchForLeaks(ctx context.Context) (finish func()) {
+	if !t.Leaks {
+		t.set.LeaveOut("leaks", "it needs --leaks, which can exhaust a running server")
+		return func() {}
+	}
+
+	servers := [2]leak.Server{{Source: t.sources[0], PID: t.PIDs[0]}, {Source: t.sources[1], PID: t.PIDs[1]}}
+	search := leak.Begin(ctx, servers, t.Notify)
+	return func() { t.set.AddLeaks(search.Finish(ctx)) }
 }
 
 // choose returns the scenarios with the operations that both servers have, and notes for the verdict.

@@ -41,7 +41,8 @@ func (c Comparison) describeFigures(verdict Outcome) []string {
 	var lines []string
 	for _, f := range c.Figures {
 		// Figures of single operations cannot make a server better, so they would only repeat the table.
-		if f.impliedOutcome() == verdict {
+		// A leak has its sentence among the losses.
+		if f.impliedOutcome() == verdict && f.kind != leaked {
 			shown := f.inUsualUnit()
 			lines = append(lines, shown.Name+": "+shown.Difference())
 		}

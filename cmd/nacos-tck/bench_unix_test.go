@@ -364,6 +364,8 @@ func TestBenchWrongUse(t *testing.T) {
 		{"bench pair --a 2.5 --b 2.5 --server-pid 1", "expected the ids of both servers"},
 		{"bench pair all --a 2.5 --b 2.5 --workers 2", "--workers: expected a single scenario"},
 		{"bench pair all --a 2.5 --b http://127.0.0.1:1", "--rate: expected the number of requests per second"},
+		{"bench pair all --a 2.5 --b http://127.0.0.1:1 --rate 10 --leaks", "--leaks: expected the processes of the running servers"},
+		{"bench pair --a 2.5 --b 2.5 --leaks", "--leaks: expected \"all\""},
 		{"bench run all", "use nacos-tck bench pair all"},
 		{"bench run", "expected the name of one scenario or its file, found 0 arguments"},
 		{"bench run evryday", `found "evryday": did you mean everyday?`},

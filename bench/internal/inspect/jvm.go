@@ -35,7 +35,7 @@ type JVM struct {
 // JVMs returns the Java processes of a source, of which a cluster has several. Its error is ErrNoJVM or ErrNoJcmd.
 func JVMs(source fixtures.Source) (all []JVM, err error) {
 	for _, id := range Processes(source) {
-		if !isJVM(id) {
+		if !IsJVM(id) {
 			continue
 		}
 
@@ -52,7 +52,8 @@ func JVMs(source fixtures.Source) (all []JVM, err error) {
 	return all, nil
 }
 
-func isJVM(id int) bool {
+// IsJVM reports whether a process has loaded a JVM. It does not disturb the process.
+func IsJVM(id int) bool {
 	mapped, _ := os.ReadFile(fmt.Sprintf("/proc/%d/maps", id)) // the process may have ended
 	return bytes.Contains(mapped, []byte("/libjvm.so"))
 }

@@ -23,6 +23,8 @@ type Footprint struct {
 	Services, Instances, Configs, HistoryRows int
 	// Unbounded is true if the number of requests, each of which adds an item, depends on the speed of the server.
 	Unbounded bool
+	// SearchesLeaks is true if the items of the search for leaks are added to these amounts.
+	SearchesLeaks bool
 }
 
 // FootprintOf estimates what all parts of a load create together.
@@ -100,7 +102,7 @@ func FootprintOfSet(set []*scenario.Scenario, length time.Duration) (sum Footpri
 
 // IsLarge reports whether there can be more than Large items.
 func (f Footprint) IsLarge() bool {
-	return f.Unbounded || f.Services+f.Instances+f.Configs+f.HistoryRows > Large
+	return f.Unbounded || f.SearchesLeaks || f.Services+f.Instances+f.Configs+f.HistoryRows > Large
 }
 
 func (f Footprint) String() string {
@@ -111,6 +113,9 @@ func (f Footprint) String() string {
 	}
 	if f.Unbounded {
 		text += ", and more with each request"
+	}
+	if f.SearchesLeaks {
+		text += ". The search for leaks adds thousands of services, connections and rows of history, and can exhaust the server"
 	}
 	return text
 }

@@ -27,6 +27,7 @@ import (
 func newPair() *cobra.Command {
 	var a, b, most string
 	var turns int
+	var leaks bool
 	f := benchFlags{}
 	c := &cobra.Command{
 		Use:   "pair [all|SCENARIO|FILE]",
@@ -35,8 +36,8 @@ func newPair() *cobra.Command {
 The default scenario is everyday. Without --duration and --turns, the test ends when it has found a difference or ruled out one
 above --max: after 20 seconds to 5 minutes of load. The figures are those of "nacos-tck bench compare", with --a as the old server.
 
-"all" runs a fixed set with every operation, small and large data, and authentication, in about 12 minutes. It gives one table
-and one verdict, and allows 10%. --rate is then that of the cheapest requests, and --duration that of the whole set.
+"all" runs a fixed set with every operation, small and large data, and authentication, and searches for leaks, in about 12 minutes.
+It gives one verdict, and allows 10%. --rate is then that of the cheapest requests, and --duration that of all scenarios.
 
 Each server is a URL or a list of them, a distribution, an image with its tag, a shell command with {port}, or a release line of
 the reference server. The other flags apply to each server that can have them.
@@ -56,7 +57,10 @@ An API that only the second server lacks makes it worse, unless it reports a lat
 				return exit.Usage("expected two servers: name them with --a and --b")
 			}
 			if scenarioName(args) == scenario.SetName {
-				return f.second.advise(f.pairSet(c, f.target.Pair(a, b)))
+				return f.second.advise(f.pairSet(c, f.target.Pair(a, b), leaks))
+			}
+			if leaks {
+				return exit.Usage("--leaks: expected %q, found a single scenario: leave the flag out, or use bench pair all", scenario.SetName)
 			}
 			if turns < minTurns {
 				return exit.Usage("--turns: expected at least %d, found %d", minTurns, turns)
@@ -78,6 +82,7 @@ An API that only the second server lacks makes it worse, unless it reports a lat
 	c.Flags().DurationVar(&f.Duration, "duration", 0, "`length` of the test; default: until the result is clear, or 2m with --turns")
 	c.Flags().IntVar(&turns, "turns", 40, "`number` of parts of a test with a fixed length, each of which compares the servers once")
 	c.Flags().StringVar(&most, "max", "", "largest `percentage` by which --b may be worse; default: rule out 5%, and fail from a clear 2%")
+	c.Flags().BoolVar(&leaks, "leaks", false, "let \"all\" search for leaks even on running servers, which it can exhaust; =false: on no server")
 	c.Flags().IntSliceVar(&f.pids, "server-pid", nil, "`ids` of the processes of two running servers on this machine (Linux): 4711,4712")
 	c.Flags().StringVar(&f.out, "out", "", "write report.html, comparison.json, summary.md, junit.xml and the output of the servers to a `directory`")
 	f.registerThresholds(c.Flags())

@@ -19,7 +19,7 @@ import (
 )
 
 // pairSet is "bench pair all".
-func (f *benchFlags) pairSet(c *cobra.Command, servers [2]target.Spec) error {
+func (f *benchFlags) pairSet(c *cobra.Command, servers [2]target.Spec, leaks bool) error {
 	for _, name := range []string{"workers", "turns", "threshold"} {
 		if c.Flags().Changed(name) {
 			return exit.Usage("--%s: expected a single scenario, found %q: leave the flag out, or name a scenario", name, scenario.SetName)
@@ -43,9 +43,22 @@ func (f *benchFlags) pairSet(c *cobra.Command, servers [2]target.Spec) error {
 	o := bench.SetOptions{Scenarios: scenario.Set(cmp.Or(f.Rate, scenario.SetRate)), Length: f.Duration, Notify: cli.Notifier(c)}
 	o.OnlyC1 = limitToC1(&a.Spec, &b.Spec)
 
+	o.Leaks = a.IsOwned() && b.IsOwned()
+	if c.Flags().Changed("leaks") {
+		o.Leaks = leaks
+	}
+	if o.Leaks {
+		if err := prepareSearchForLeaks(&a.Spec, &b.Spec, f.pids); err != nil {
+			return err
+		}
+		copy(o.PIDs[:], f.pids)
+	}
+
 	length := cmp.Or(o.Length, bench.DefaultSetLength)
+	footprint := FootprintOfSet(o.Scenarios, length)
+	footprint.SearchesLeaks = o.Leaks
 	for _, server := range []cli.TargetFlags{a, b} {
-		if err := f.confirmFootprint(c, server, "the set", FootprintOfSet(o.Scenarios, length)); err != nil {
+		if err := f.confirmFootprint(c, server, "the set", footprint); err != nil {
 			return err
 		}
 	}
@@ -57,6 +70,19 @@ func (f *benchFlags) pairSet(c *cobra.Command, servers [2]target.Spec) error {
 			return compare.Pairs{Comparison: comparison}, err
 		})
 	})
+}
+
+// prepareSearchForLeaks makes two distributions count their direct memory. That costs time, so a single distribution does not.
+func prepareSearchForLeaks(a, b *target.Spec, pids []int) error {
+	if len(pids) == 0 && (!a.IsOwned() || !b.IsOwned()) {
+		return exit.Usage("--leaks: expected the processes of the running servers, found none: name them with --server-pid")
+	}
+
+	if a.Kind() == target.Distribution && b.Kind() == target.Distribution {
+		a.JVMOptions = slices.Concat([]string{bench.DirectMemoryOption}, a.JVMOptions)
+		b.JVMOptions = slices.Concat([]string{bench.DirectMemoryOption}, b.JVMOptions)
+	}
+	return nil
 }
 
 // limitToC1 gives two distributions options with which their speed is steady after seconds. With its defaults, Java compiles for

@@ -1,0 +1,152 @@
+package leak
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/bench/internal/leak/traffic"
+)
+
+// part is the growth while the items of one kind came and went.
+type part struct {
+	kind   traffic.Kind
+	items  int
+	growth growth
+}
+
+// leastExplained is the share of an excess that its causes must show at once. Expiring items add their share later.
+const leastExplained = 0.3
+
+// causesOf returns the parts of a round that explain the excess of a figure.
+func causesOf(f figure, round growth, parts []part) []part {
+	// If the old server forgets an item at once, the excess shows at once. Otherwise all parts in which the figure grew are possible causes.
+	measures := []func(growth) float64{
+		func(g growth) float64 { return g.excess(f) },
+		func(g growth) float64 { return g.of(newSide, f) },
+	}
+
+	for _, measure := range measures {
+		leastPerItem := 0.5
+		if f.isMemory() {
+			leastPerItem = round.excess(f) / float64(countItems(parts))
+		}
+
+		var causes []part
+		explained := 0.0
+		for _, p := range parts {
+			if amount := measure(p.growth); amount >= leastPerItem*float64(p.items) && amount >= round.excess(f)/float64(len(parts)+1) {
+				causes = append(causes, p)
+				explained += amount
+			}
+		}
+		if explained >= leastExplained*round.excess(f) {
+			return causes
+		}
+	}
+	return parts
+}
+
+func countItems(parts []part) (items int) {
+	for _, p := range parts {
+		items += p.items
+	}
+	return items
+}
+
+// describe returns the leaks of the confirmed figures. Classes with a common cause are one leak, which has the name of the class
+// that has grown by the largest factor: strings and arrays are part of every leak.
+func describe(confirmed []figure, round growth, parts []part) (leaks []compare.Leak) {
+	factor := func(f figure) float64 { return round.excess(f) / (1 + round.to[oldSide][f]) }
+	slices.SortStableFunc(confirmed, func(a, b figure) int { return cmp.Compare(factor(b), factor(a)) })
+
+	var causesOfLeaks [][]part
+	for _, f := range filter(confirmed, figure.isClass) {
+		causes := causesOf(f, round, parts)
+		index := slices.IndexFunc(causesOfLeaks, func(known []part) bool { return overlap(f, causes, known) })
+		if index >= 0 {
+			leaks[index].Others = append(leaks[index].Others, string(f))
+			continue
+		}
+
+		causesOfLeaks = append(causesOfLeaks, causes)
+		leaks = append(leaks, newLeak(f, round, causes))
+	}
+
+	for _, f := range slices.DeleteFunc(confirmed, figure.isClass) {
+		leaks = append(leaks, newLeak(f, round, causesOf(f, round, parts)))
+	}
+	return leaks
+}
+
+// overlap reports whether the causes of a class belong to a known leak. One common kind is enough for a class of the JDK, because
+// the clean-up of other items blurs its readings.
+func overlap(f figure, causes, known []part) bool {
+	common := 0
+	for _, cause := range causes {
+		if slices.ContainsFunc(known, func(p part) bool { return p.kind == cause.kind }) {
+			common++
+		}
+	}
+	return 2*common > max(len(causes), len(known)) || (common > 0 && classOfJDK.MatchString(string(f)))
+}
+
+var classOfJDK = regexp.MustCompile(`^java\.|^[a-z]+\[`)
+
+func newLeak(f figure, round growth, causes []part) compare.Leak {
+	var kinds []traffic.Kind
+	var grownOld, grownNew float64
+	for _, p := range causes {
+		kinds = append(kinds, p.kind)
+		grownOld += p.growth.of(oldSide, f)
+		grownNew += p.growth.of(newSide, f)
+	}
+
+	// A server keeps no more than has come with the causes, and no more than was left after its clean-up.
+	excess := round.excess(f)
+	if grownNew >= leastExplained*excess {
+		excess = min(excess, grownNew)
+	}
+	old := max(0, min(grownOld, grownNew-excess, round.of(oldSide, f)))
+	items := float64(countItems(causes))
+
+	leak := compare.Leak{What: string(f), Item: "item", Old: math.Round(10*old/items) / 10, Where: nameKinds(kinds)}
+	leak.New = leak.Old + excess/items
+	if !slices.ContainsFunc(kinds, func(k traffic.Kind) bool { return k.Item != kinds[0].Item }) {
+		leak.Item = kinds[0].Item
+	}
+	return leak
+}
+
+// nameKinds lists items. It adds their ways, unless an item has all of its ways.
+func nameKinds(kinds []traffic.Kind) string {
+	all := traffic.Kinds()
+	if len(kinds) == len(all) {
+		return "all kinds"
+	}
+
+	var names []string
+	for _, k := range kinds {
+		name := k.Item
+		if ways := waysOf(k.Item, kinds); len(ways) < len(waysOf(k.Item, all)) {
+			name = fmt.Sprintf("%s (%s)", k.Item, strings.Join(ways, "; "))
+		}
+		if !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
+func waysOf(item string, kinds []traffic.Kind) (ways []string) {
+	for _, k := range kinds {
+		if k.Item == item {
+			ways = append(ways, k.Way())
+		}
+	}
+	return ways
+}

@@ -1,0 +1,219 @@
+// Package leak compares what two servers keep after ever new items have come and gone.
+//
+// A search has up to three rounds. The first round finds the figures in which the new server has grown more. Only such suspects cause
+// a second round, and then a third round of twice the size, which also finds the kinds of items that are the cause.
+package leak
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/bench/internal/leak/traffic"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+)
+
+// cleanUpTime is how long Nacos needs to forget an item: 35 s until an instance expires, up to 120 s more for its empty service, and
+// 65 s for the metadata of that service. Source: nacos 2.5.1 naming/src/main/java/com/alibaba/nacos/naming/misc/GlobalConfig.java
+const cleanUpTime = 225 * time.Second
+
+// Server is the old or the new server.
+type Server struct {
+	Source fixtures.Source
+	// PID is the process of a running server, or 0.
+	PID int
+}
+
+// sender is the part of traffic.Client that rounds need.
+type sender interface {
+	Obstacle(traffic.Kind) string
+	Send(ctx context.Context, k traffic.Kind, count int) error
+	Close()
+}
+
+// Search is a search for leaks that has begun.
+type Search struct {
+	clients [2]sender
+	read    func(context.Context) (readings, error)
+	notify  func(string)
+	kinds   []traffic.Kind
+	cleanUp time.Duration
+	// isSameRelease is true if the new server must accept all items that the old server accepts.
+	isSameRelease bool
+
+	// first is the growth until the end of the first round, at firstEnd. That time is zero if the search cannot go on.
+	first    growth
+	firstEnd time.Time
+	outcome  compare.Leaks
+}
+
+// Begin tests clients that stop reading, and sends the first round. The caller may then use the servers, and must call Finish.
+func Begin(ctx context.Context, servers [2]Server, notify func(string)) *Search {
+	s := &Search{notify: notify, cleanUp: cleanUpTime}
+	s.isSameRelease = servers[oldSide].Source.Target().Version == servers[newSide].Source.Target().Version
+
+	g, notes, err := newGauge(ctx, servers)
+	if err == nil {
+		err = onBoth(func(side int) error { return checkHarm(ctx, servers[side].Source) }).first()
+	}
+	if err != nil {
+		s.note(notCompared("leaks", err.Error()))
+		return s
+	}
+
+	clients := [2]*traffic.Client{traffic.NewClient(servers[oldSide].Source), traffic.NewClient(servers[newSide].Source)}
+	s.clients = [2]sender{clients[oldSide], clients[newSide]}
+	s.read = g.read
+	s.outcome.Notes = notes
+
+	notify("leaks: clients stop reading, then new items come and go")
+	s.testStall(ctx, clients)
+	s.doubt(s.sendFirstRound(ctx, traffic.Kinds()))
+	return s
+}
+
+func checkHarm(ctx context.Context, source fixtures.Source) error {
+	if source.IsDisposable() {
+		return nil
+	}
+
+	deployment := harm.Examine(ctx, fixtures.HTTPOptionsOf(source.Target().All()))
+	if risk := deployment.RiskOf(harm.EphemeralNaming, harm.PersistentNaming, harm.ManyServices); risk != nil {
+		return risk
+	}
+	return nil
+}
+
+// Finish reads what the servers have kept, confirms it, and closes all connections.
+func (s *Search) Finish(ctx context.Context) compare.Leaks {
+	if !s.firstEnd.IsZero() {
+		s.doubt(s.judge(ctx))
+	}
+
+	for _, c := range s.clients {
+		if c != nil {
+			c.Close()
+		}
+	}
+	return s.outcome
+}
+
+func (s *Search) judge(ctx context.Context) error {
+	if wait := s.cleanUp - time.Since(s.firstEnd); wait > 0 {
+		s.notify(fmt.Sprintf("leaks: waiting %s for the servers to clean up", wait.Round(time.Second)))
+		poll.Sleep(ctx, wait)
+	}
+
+	now, err := s.read(ctx)
+	if err != nil {
+		return err
+	}
+
+	// What has not grown with the items belongs to the pools that the scenarios have filled. Tomcat's pools make up much of the heap.
+	first := growth{s.first.from, now}
+	suspects := filter(first.figures(), func(f figure) bool { return f != liveHeap && first.exceeds(f) && s.first.newServerGrows(f) })
+
+	found, err := s.confirm(ctx, now, suspects)
+	if err == nil && len(found) == 0 {
+		s.note(describeLimits(first, s.kinds))
+	}
+	s.outcome.Found = append(s.outcome.Found, found...)
+	return err
+}
+
+// confirm returns the leaks among the suspects.
+func (s *Search) confirm(ctx context.Context, now readings, suspects []figure) ([]compare.Leak, error) {
+	if len(suspects) == 0 {
+		return nil, nil
+	}
+
+	s.notify("leaks: the new server has kept more, so a second round follows: " + nameFigures(suspects))
+	if err := s.sendSecondRound(ctx); err != nil {
+		return nil, err
+	}
+	second, suspects, err := s.awaitCleanUp(ctx, now, suspects)
+	if err != nil || len(suspects) == 0 {
+		return nil, err
+	}
+
+	s.notify("leaks: it has kept more again, so a larger round looks for the cause: " + nameFigures(suspects))
+	parts, err := s.sendLastRound(ctx, second.to)
+	if err != nil {
+		return nil, err
+	}
+	last, suspects, err := s.awaitCleanUp(ctx, second.to, suspects)
+	if err != nil {
+		return nil, err
+	}
+
+	confirmed := filter(suspects, func(f figure) bool { return last.confirms(second, f) })
+	if len(confirmed) == 0 && len(suspects) > 0 {
+		s.note("could have gone unseen: a leak of what grew in each round, but slower than the number of items: " + nameFigures(suspects))
+	}
+	return describe(confirmed, last, parts), nil
+}
+
+// awaitCleanUp returns the growth in a round, and the suspects that exceed their limits. It ends early if no suspect is left.
+func (s *Search) awaitCleanUp(ctx context.Context, from readings, suspects []figure) (growth, []figure, error) {
+	const looks = 8
+	end := time.Now().Add(s.cleanUp)
+
+	for {
+		isLast := !time.Now().Before(end)
+		now, err := s.read(ctx)
+		if err != nil || ctx.Err() != nil {
+			return growth{}, nil, cmp.Or(err, ctx.Err())
+		}
+
+		round := growth{from, now}
+		if isLast || !slices.ContainsFunc(suspects, round.mayExceedLater) {
+			return round, filter(suspects, round.exceeds), nil
+		}
+		poll.Sleep(ctx, min(s.cleanUp/looks, time.Until(end)))
+	}
+}
+
+// describeLimits says which leaks a pass rules out.
+func describeLimits(g growth, kinds []traffic.Kind) string {
+	items := 0
+	for _, k := range kinds {
+		items += k.Count
+	}
+
+	limits := []string{fmt.Sprintf("%.0f threads, %.0f sockets, %.0f open files", g.limit(threads), g.limit(sockets), g.limit(files))}
+	for _, f := range []figure{resident, residentOfJVM, direct} {
+		if g.to[newSide][f] > 0 {
+			limits = append(limits, fmt.Sprintf("%.0f %s", g.limit(f), f))
+		}
+	}
+	if g.to[newSide][liveHeap] > 0 {
+		limits = append(limits, fmt.Sprintf("%.0f objects of a rare class, %.0f strings", noiseOfClass.fixed, g.limit("java.lang.String")))
+	}
+	return fmt.Sprintf("%d items of %d kinds came and went, with no new leak above: %s", items, len(kinds), strings.Join(limits, ", "))
+}
+
+func nameFigures(figures []figure) string {
+	if len(figures) == 1 {
+		return string(figures[0])
+	}
+	return fmt.Sprintf("%s and %d more", figures[0], len(figures)-1)
+}
+
+func notCompared(what, reason string) string {
+	return fmt.Sprintf("not compared: %s: %s", what, reason)
+}
+
+func (s *Search) note(sentence string) { s.outcome.Notes = append(s.outcome.Notes, sentence) }
+
+// doubt keeps the new server from passing after an error.
+func (s *Search) doubt(err error) {
+	if err != nil {
+		s.outcome.Doubts = append(s.outcome.Doubts, err.Error())
+	}
+}

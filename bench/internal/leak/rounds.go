@@ -1,0 +1,108 @@
+package leak
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/bench/internal/leak/traffic"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+)
+
+func (s *Search) send(ctx context.Context, k traffic.Kind, count int) failures {
+	return onBoth(func(side int) error {
+		if err := s.clients[side].Send(ctx, k, count); err != nil {
+			return fmt.Errorf("%s (%s): %w", k.Item, k.Way(), err)
+		}
+		return nil
+	})
+}
+
+// sendFirstRound begins with a few items of each kind, which load the classes and show what the servers support.
+func (s *Search) sendFirstRound(ctx context.Context, kinds []traffic.Kind) (err error) {
+	const trialItems = 4
+	kinds = s.sendSupported(ctx, kinds, func(traffic.Kind) int { return trialItems })
+	if s.first.from, err = s.read(ctx); err != nil {
+		return err
+	}
+
+	s.kinds = s.sendSupported(ctx, kinds, func(k traffic.Kind) int { return k.Count })
+	if len(s.kinds) == 0 {
+		return errors.New("expected items that both servers accept, found none")
+	}
+	if s.first.to, err = s.read(ctx); err != nil {
+		return err
+	}
+
+	s.firstEnd = time.Now()
+	return nil
+}
+
+// sendSupported returns the kinds that both servers have accepted, and notes the other kinds.
+func (s *Search) sendSupported(ctx context.Context, kinds []traffic.Kind, count func(traffic.Kind) int) (accepted []traffic.Kind) {
+	leftOut := map[string][]traffic.Kind{}
+	for _, k := range kinds {
+		if obstacle := cmp.Or(s.clients[oldSide].Obstacle(k), s.clients[newSide].Obstacle(k)); obstacle != "" {
+			leftOut[obstacle] = append(leftOut[obstacle], k)
+			continue
+		}
+
+		errs := s.send(ctx, k, count(k))
+		switch {
+		case ctx.Err() != nil:
+			return nil
+		case errs.first() == nil:
+			accepted = append(accepted, k)
+		case s.isNewFailure(errs):
+			s.doubt(errs[newSide])
+		default:
+			const reason = "a server does not accept them"
+			leftOut[reason] = append(leftOut[reason], k)
+			s.notify("leaks: left out on " + errs.first().Error())
+		}
+	}
+
+	for _, reason := range slices.Sorted(maps.Keys(leftOut)) {
+		s.note(notCompared("leaks for each "+nameKinds(leftOut[reason]), reason))
+	}
+	return accepted
+}
+
+// isNewFailure reports whether only the new server has failed, and no other release explains that.
+func (s *Search) isNewFailure(errs failures) bool {
+	return errs[oldSide] == nil && errs[newSide] != nil && s.isSameRelease
+}
+
+func (s *Search) sendSecondRound(ctx context.Context) error {
+	for _, k := range s.kinds {
+		if err := s.send(ctx, k, k.Count).first(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// sendLastRound reads the servers after each kind.
+func (s *Search) sendLastRound(ctx context.Context, before readings) (parts []part, err error) {
+	const timeToNoticeDisconnections = 200 * time.Millisecond
+	for _, k := range s.kinds {
+		items := lastRoundFactor * k.Count
+		if err := s.send(ctx, k, items).first(); err != nil {
+			return nil, err
+		}
+
+		poll.Sleep(ctx, timeToNoticeDisconnections)
+		after, err := s.read(ctx)
+		if err != nil {
+			return nil, err
+		}
+
+		parts = append(parts, part{kind: k, items: items, growth: growth{before, after}})
+		before = after
+	}
+	return parts, nil
+}

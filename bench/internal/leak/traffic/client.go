@@ -1,0 +1,220 @@
+package traffic
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"net"
+	"net/netip"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+const (
+	// workers is small, so that the pools of threads and buffers in the server stay small.
+	workers = 4
+	// usualPerConnection is the default of row.perConnection.
+	usualPerConnection = 20
+	// timeout is generous, because no request is timed.
+	timeout = 30 * time.Second
+)
+
+// Client sends the traffic to one server. It is not safe for concurrent use.
+type Client struct {
+	source fixtures.Source
+	target *fixtures.Target
+	prefix string
+	used   int            // the number of items so far
+	udp    net.PacketConn // nil if the server cannot reach a socket
+	// lasting has the gRPC connections that stay open, by whether they ignore pushes.
+	lasting map[bool]*connection
+	changes []*undo.Entry
+
+	open       context.Context // ends with Close
+	stop       context.CancelFunc
+	background sync.WaitGroup
+}
+
+// NewClient returns a client, which the caller must close.
+func NewClient(source fixtures.Source) *Client {
+	c := &Client{source: source, target: source.Target(), prefix: "nacos-tck-bench-" + redact.TestID(rand.Uint32()), lasting: map[bool]*connection{}}
+	c.open, c.stop = context.WithCancel(context.Background())
+
+	network := *c.target
+	network.UseSystemNetwork()
+	if network.ListenPacket == nil {
+		return c
+	}
+	if socket, err := network.ListenPacket(netip.MustParseAddrPort("127.0.0.1:0")); err == nil {
+		c.udp = socket
+	}
+	return c
+}
+
+// Close closes all connections, and removes what is left on a running server.
+func (c *Client) Close() {
+	c.stop()
+	c.background.Wait()
+	if c.udp != nil {
+		c.udp.Close()
+	}
+	fixtures.Revert(c.changes, c.target.All()...)
+}
+
+// Obstacle returns why the server cannot get a kind, or "".
+func (c *Client) Obstacle(k Kind) string {
+	switch {
+	case k.over == overGRPC && c.target.GRPC == "":
+		return "a server has no gRPC port"
+	case k.over != overGRPC && c.target.HTTP == "":
+		return "a server has no HTTP port"
+	case k.over == overV1 && c.source.Feature(api.V1.Client) != fixtures.Answered:
+		return "a server has no HTTP API v1"
+	case k.row.needsDisposable && !c.source.IsDisposable():
+		return "they are not sent to a running server"
+	case k.row.needsLogin && c.target.User == "":
+		return "they need --user and --password for both servers"
+	case k.row.needsUDP && c.udp == nil:
+		return "there is no socket for UDP"
+	}
+	return ""
+}
+
+// Send makes a number of new items come and go. Expiring items are still on the server when it returns.
+func (c *Client) Send(ctx context.Context, k Kind, count int) error {
+	items := c.newItems(k, count)
+	if err := c.undoLater(items, k.row.undo...); err != nil {
+		return err
+	}
+
+	endsWithConnection := k.leaving == disconnected || (k.leaving == expired && k.over == overGRPC)
+	switch {
+	case k.row.isHeld:
+		return c.sendHeld(ctx, items)
+	case endsWithConnection:
+		size := cmp.Or(k.row.perConnection, usualPerConnection)
+		return each(ctx, (len(items)+size-1)/size, func(n int) error { return c.visit(ctx, k, items[n*size:min(len(items), (n+1)*size)]) })
+	default:
+		return c.sendOnLasting(ctx, k, items)
+	}
+}
+
+// newItems returns the first item of each request.
+func (c *Client) newItems(k Kind, count int) (items []item) {
+	versions := map[transport]*api.Version{overHTTP: fixtures.HTTPAPI(c.source), overV1: api.V1, overGRPC: api.GRPC}
+	size := max(1, k.row.perRequest)
+	for index := 0; index < count; index += size {
+		items = append(items, item{client: c, kind: k, api: versions[k.over], first: c.used, index: index})
+	}
+
+	c.used += size * len(items)
+	return items
+}
+
+// visit creates items on a new connection, which then ends or falls silent.
+func (c *Client) visit(ctx context.Context, k Kind, items []item) error {
+	conn, err := c.connect(ctx, items[0])
+	if err != nil {
+		return err
+	}
+
+	for _, s := range k.row.create {
+		for _, i := range items {
+			if err := conn.send(ctx, s(i), k.row.mayBeRefused); err != nil {
+				conn.close()
+				return err
+			}
+		}
+	}
+	if k.row.ignoresPushes {
+		err = conn.awaitPushes(ctx, len(items))
+	}
+
+	if k.leaving == expired {
+		conn.grpc.FallSilent()
+		c.closeAfter(longestSilence, conn.close)
+	} else {
+		conn.close()
+	}
+	return err
+}
+
+// longestSilence is twice the time after which Nacos has ended a silent connection.
+const longestSilence = time.Minute
+
+func (c *Client) closeAfter(wait time.Duration, closeIt func()) {
+	c.background.Go(func() {
+		poll.Sleep(c.open, wait)
+		closeIt()
+	})
+}
+
+func (c *Client) sendOnLasting(ctx context.Context, k Kind, items []item) error {
+	conn, err := c.lastingConnection(ctx, items[0])
+	if err != nil {
+		return err
+	}
+	if k.over != overGRPC { // a connection of HTTP has no state
+		defer conn.close()
+	}
+
+	conn.pushes.Store(0)
+	err = conn.sendAll(ctx, items, k.row.create...)
+	if err == nil && k.row.ignoresPushes {
+		err = conn.awaitPushes(ctx, len(items))
+	}
+
+	if k.leaving == deleted { // also after an error, so that no item disturbs the scenarios
+		err = cmp.Or(err, conn.sendAll(ctx, items, k.row.remove...))
+	}
+	return err
+}
+
+// undoLater records the deletions for a running server, before the items are created.
+func (c *Client) undoLater(items []item, deletions ...step) error {
+	if c.target.Undo == nil || c.target.HTTP == "" {
+		return nil
+	}
+
+	for _, deletion := range deletions {
+		for _, i := range items {
+			i.api = fixtures.HTTPAPI(c.source)
+			request := deletion(i)
+			if isNothing(request) {
+				continue
+			}
+
+			change := undo.NewChange(fmt.Sprintf("delete an item of the search for leaks (%s)", request.Item), request)
+			change.Expires = change.Item == api.ServiceItem || api.IsEphemeral(request)
+			entry, err := c.target.Undo.Record(change)
+			if err != nil {
+				return err
+			}
+			c.changes = append(c.changes, entry)
+		}
+	}
+	return nil
+}
+
+// each calls do for the numbers below count, until the first error. The number n belongs to the worker n % workers.
+func each(ctx context.Context, count int, do func(n int) error) error {
+	group, running := errgroup.WithContext(ctx)
+	for worker := range workers {
+		group.Go(func() (err error) {
+			for n := worker; n < count && err == nil && running.Err() == nil; n += workers {
+				err = do(n)
+			}
+			return err
+		})
+	}
+	return cmp.Or(group.Wait(), ctx.Err())
+}

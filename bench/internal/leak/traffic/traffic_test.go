@@ -1,0 +1,118 @@
+// The race detector can crash when many timers fire in virtual time: https://go.dev/issue/78156.
+
+//go:build !race
+
+package traffic
+
+import (
+	"slices"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/refserver"
+)
+
+func start(t *testing.T, line string) *embedded.Source {
+	source, err := embedded.StartInMemory(embedded.Options{Line: line})
+	NewWithT(t).Expect(err).To(Succeed())
+	t.Cleanup(func() { source.Close() })
+	return source
+}
+
+// sendAllKinds returns the items that the server has refused.
+func sendAllKinds(t *testing.T, c *Client) (refused []string) {
+	for _, k := range Kinds() {
+		if c.Obstacle(k) != "" {
+			continue
+		}
+		if err := c.Send(t.Context(), k, workers+1); err != nil {
+			t.Log(k.Item, k.Way(), err)
+			refused = append(refused, k.Item)
+		}
+	}
+	return slices.Compact(refused)
+}
+
+func countData(s *refserver.Server) int {
+	count := len(s.Configs()) + len(s.GrayConfigs()) + len(s.ConfigListeners()) + len(s.Namespaces())
+	for _, service := range s.Services() {
+		count += len(s.Instances(service.Key))
+	}
+	return count
+}
+
+func TestAllItemsComeAndGo(t *testing.T) {
+	for line, unsupported := range map[string][]string{"1.4": nil, "2.5": {"lock", "fuzzy watch"}, "3.2": nil} {
+		synctest.Test(t, func(t *testing.T) {
+			g := NewWithT(t)
+			source := start(t, line)
+			server := source.Server()
+			before := countData(server)
+			c := NewClient(source)
+			defer c.Close()
+
+			g.Expect(sendAllKinds(t, c)).To(Equal(unsupported), line)
+
+			g.Expect(countData(server)).To(BeNumerically(">", before), "the expiring items of "+line)
+			g.Eventually(func() int { return countData(server) + len(server.Subscribers()) }, 3*time.Minute, 10*time.Second).Should(Equal(before), line)
+			g.Eventually(server.Connections, time.Minute, 10*time.Second).Should(HaveLen(len(c.lasting)), line)
+		})
+	}
+}
+
+type running struct{ fixtures.Source }
+
+func (running) IsDisposable() bool { return false }
+
+func TestTheJournalOfARunningServerHasEachItem(t *testing.T) {
+	for _, variable := range []string{"XDG_CACHE_HOME", "HOME", "LocalAppData"} {
+		t.Setenv(variable, t.TempDir())
+	}
+
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		source := start(t, "2.5")
+		before := countData(source.Server())
+		source.Target().Undo = undo.NewLog("leaks")
+		cleaner := fixtures.NewCleaner(t.Context(), 0, source.Target())
+		c := NewClient(running{source})
+
+		for _, k := range Kinds() {
+			k.row = new(*k.row)
+			k.row.remove = nil // as after an interruption
+			if c.Obstacle(k) == "" && k.leaving == deleted {
+				g.Expect(c.Send(t.Context(), k, workers+1)).To(Succeed())
+			}
+		}
+		c.Close()
+
+		g.Expect(cleaner.Finish().Failures()).To(BeEmpty())
+		g.Expect(countData(source.Server())).To(Equal(before))
+		g.Expect(source.Server().Services()).To(BeEmpty())
+	})
+}
+
+func TestStalledClientsStayConnected(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		source := start(t, "2.5")
+		before := countData(source.Server())
+		c := NewClient(source)
+		defer c.Close()
+
+		stall, err := c.Stall(t.Context())
+		g.Expect(err).To(Succeed())
+		g.Expect(stall.Push(t.Context(), 4)).To(Succeed())
+		g.Expect(source.Server().Subscribers()).To(HaveLen(1 + StalledClients))
+
+		stall.Close(t.Context())
+		g.Eventually(source.Server().Connections).Should(BeEmpty())
+		g.Expect(countData(source.Server())).To(Equal(before))
+	})
+}
