@@ -26,6 +26,8 @@ type Figure struct {
 	kind kind
 	// work is only set for the kind work.
 	work result.WorkKind
+	// file is the log that has made the figure worse, if there is such a log.
+	file string
 	// scenario begins the name of a figure of a Set.
 	scenario string
 	// tolerated is true for a clear change within the allowed regression.

@@ -44,7 +44,11 @@ func (c Comparison) describeFigures(verdict Outcome) []string {
 		// A leak has its sentence among the losses.
 		if f.impliedOutcome() == verdict && f.kind != leaked {
 			shown := f.inUsualUnit()
-			lines = append(lines, shown.Name+": "+shown.Difference())
+			line := shown.Name + ": " + shown.Difference()
+			if f.file != "" {
+				line += ", mostly in " + f.file
+			}
+			lines = append(lines, line)
 		}
 	}
 	return lines

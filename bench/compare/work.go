@@ -50,11 +50,15 @@ func (t trial) amountsOf(k result.WorkKind) (before, after amounts) {
 }
 
 func (a amounts) sum() (all result.Amount) {
+	all.Files = map[string]float64{}
 	for _, amount := range a {
 		all.Total += amount.Total
 		all.Requests += amount.Requests
 		all.Seconds += amount.Seconds
 		all.Uncertainty = math.Hypot(all.Uncertainty, amount.Uncertainty)
+		for name, bytes := range amount.Files {
+			all.Files[name] += bytes
+		}
 	}
 	return all
 }
@@ -101,6 +105,9 @@ func (t trial) compareWork(d definition) (f Figure, known bool) {
 		return Figure{}, false
 	}
 
+	if t.design == paired {
+		after = withEqualBuffers(before, after)
+	}
 	change, isOfWholeTests := t.workChange(before, after)
 	margin := change.marginOfError()
 	f = figureWithoutInterval(old.PerRequest(), max(0, old.PerRequest()+change.mean))
@@ -108,12 +115,12 @@ func (t trial) compareWork(d definition) (f Figure, known bool) {
 	// These limits are amounts per request.
 	background := workLimits[d.work].background(old, isOfWholeTests)
 	noise := f.Old*(t.workNoiseFactor(d.work, before, after)-1) + background
-	allowed := max(f.Old*t.maxRegression, background)
+	allowed := f.Old * t.maxRegression
 
 	if f.Old > 0 {
 		f.Low = max(-1, (change.mean-margin)/f.Old)
 		f.High = max(-1, (change.mean+margin)/f.Old)
-		f.allowedChange = allowed / f.Old
+		f.allowedChange = t.maxRegression
 		f.noiseFactor = 1 + noise/f.Old
 	} else {
 		f.detectionLimit = max(noise, change.mean+margin)
@@ -132,6 +139,9 @@ func (t trial) compareWork(d definition) (f Figure, known bool) {
 		f.Verdict = Unresolved
 		f.probablyWorse = counts && change.mean-margin > max(noise, allowed)
 		f.stillGrowing = counts && change.mean > max(noise, allowed)
+	}
+	if f.Verdict == Worse {
+		f.file = t.fileThatExplains(change.mean, before, after)
 	}
 	return f, true
 }

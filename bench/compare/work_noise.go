@@ -16,10 +16,10 @@ type workLimit struct {
 
 var workLimits = map[result.WorkKind]workLimit{
 	// Nacos merges the changes of half a second into one push, and probes each silent connection.
-	result.Pushes:    {inSet: 0.2, inPair: 0.2, apart: 0.3, perSecond: 5, burst: 100},
+	result.Pushes:    {inSet: 0.2, inPair: 0.2, apart: 0.3, perSecond: 2, burst: 100},
 	result.SentBytes: {inSet: 0.03, inPair: 0.03, apart: 0.05, perRequest: 16, perSecond: 1 << 10},
 	// Tomcat writes its access log in blocks of up to 128 kB.
-	result.LogBytes: {inSet: 0.1, inPair: 0.1, apart: 0.15, perRequest: 16, perSecond: 2 << 10, burst: 256 << 10},
+	result.LogBytes: {inSet: 0.05, inPair: 0.05, apart: 0.15, perRequest: 16, perSecond: 1 << 10, burst: 256 << 10},
 	// A page counts again after each sync, which several writes can share. Snapshots, checkpoints and compactions are bursts.
 	result.FileBytes: {inSet: 0.5, inPair: 0.5, apart: 1, perSecond: 256 << 10, burst: 64 << 20},
 	// Outside a set, Java's compiler C2 removes other allocations in each process, and at other times.

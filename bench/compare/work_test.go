@@ -141,3 +141,22 @@ func TestAClearChangeWithinTheToleranceIsNamed(t *testing.T) {
 		g.Expect(found.Reasons()).To(ContainElement(c.reason))
 	}
 }
+
+func TestABufferedLogHidesNoOtherLog(t *testing.T) {
+	logging := func(lines, access workOfTurn) []*result.Run {
+		turns := turnsDoing(result.LogBytes, plus(lines, access))
+		for i, turn := range turns {
+			amount := turn.Work[result.LogBytes]
+			amount.Files = map[string]float64{"nacos.log": lines(i), "access.log": access(i)}
+			turn.Work[result.LogBytes] = amount
+		}
+		return turns
+	}
+	g := NewWithT(t)
+	old := logging(steady(500), inBursts(500, 5, 0))
+
+	g.Expect(inSet(old, logging(steady(500), inBursts(500, 5, 2))).Outcome()).To(Equal(compare.Same))
+	g.Expect(inSet(old, logging(steady(750), inBursts(500, 5, 2))).Reasons()).To(
+		ContainElement("reads: Bytes written to logs per request: +25.0 %, mostly in nacos.log"))
+	g.Expect(inSet(old, logging(steady(500), inBursts(5000, 2, 1))).Reasons()).To(ContainElement(HaveSuffix("mostly in access.log")))
+}

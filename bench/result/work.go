@@ -48,6 +48,8 @@ type Amount struct {
 	Seconds  float64 `json:"seconds"`
 	// Uncertainty is the standard error of Total. It is absent from exact counts.
 	Uncertainty float64 `json:"uncertainty,omitempty"`
+	// Files divides the bytes of logs by the name of the file. A * stands for a date or a number.
+	Files map[string]float64 `json:"files,omitempty"`
 	// Unknown says why nothing was counted. The other properties are then 0.
 	Unknown string `json:"unknown,omitempty"`
 }

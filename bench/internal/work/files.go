@@ -4,12 +4,16 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
+	"regexp"
 	"strconv"
 
 	"github.com/prometheus/procfs"
 )
 
 var errOtherLogs = errors.New("the server has opened, closed or rotated a log meanwhile")
+
+var dateOrNumber = regexp.MustCompile(`\d+(-\d+)*`)
 
 // logs are files by their path.
 type logs map[string]os.FileInfo
@@ -54,19 +58,24 @@ func isLog(id int, descriptor string) bool {
 }
 
 // growthSince needs the same files in both readings. Otherwise an unknown number of bytes would be missing.
-func (l logs) growthSince(before logs) (bytes float64, err error) {
+func (l logs) growthSince(before logs) (bytes float64, byName map[string]float64, err error) {
 	if len(l) != len(before) {
-		return 0, errOtherLogs
+		return 0, nil, errOtherLogs
 	}
 
+	byName = map[string]float64{}
 	for path, now := range l {
 		old, wasOpen := before[path]
 		if !wasOpen || !os.SameFile(old, now) || now.Size() < old.Size() {
-			return 0, errOtherLogs
+			return 0, nil, errOtherLogs
 		}
-		bytes += float64(now.Size() - old.Size())
+
+		if growth := float64(now.Size() - old.Size()); growth > 0 {
+			bytes += growth
+			byName[dateOrNumber.ReplaceAllString(filepath.Base(path), "*")] += growth
+		}
 	}
-	return bytes, nil
+	return bytes, byName, nil
 }
 
 // writtenBytes returns the size of the pages that processes have changed in any file. A page counts again once it has reached the disk.

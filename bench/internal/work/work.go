@@ -110,7 +110,10 @@ func (c *Counter) Take(ctx context.Context, run *result.Run) {
 		run.Work[kind] = amountOf(total, err)
 	}
 	if len(c.last.logs) > 0 {
-		run.Work[result.LogBytes] = amountOf(c.last.logs.growthSince(before.logs))
+		total, files, err := c.last.logs.growthSince(before.logs)
+		amount := amountOf(total, err)
+		amount.Files = files
+		run.Work[result.LogBytes] = amount
 	}
 }
 

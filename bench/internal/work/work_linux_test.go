@@ -30,7 +30,7 @@ func (s *standIn) DatabaseWork(context.Context) (statements, rows int64, err err
 func TestCountsOfTurns(t *testing.T) {
 	g := NewWithT(t)
 	create := func(flag int) *os.File {
-		file, err := os.OpenFile(filepath.Join(t.TempDir(), "file"), os.O_CREATE|os.O_WRONLY|flag, 0o600)
+		file, err := os.OpenFile(filepath.Join(t.TempDir(), "access.2027-01-02.log"), os.O_CREATE|os.O_WRONLY|flag, 0o600)
 		g.Expect(err).To(Succeed())
 		t.Cleanup(func() { file.Close() })
 		return file
@@ -66,6 +66,7 @@ func TestCountsOfTurns(t *testing.T) {
 	} {
 		g.Expect(found[kind].PerRequest()).To(Equal(expected), string(kind))
 	}
+	g.Expect(found[result.LogBytes].Files).To(Equal(map[string]float64{"access.*.log": 10}))
 	g.Expect(found).NotTo(HaveKey(result.AllocatedBytes))
 
 	g.Expect(os.Rename(log.Name(), log.Name()+".1")).To(Succeed())
