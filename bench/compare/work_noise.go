@@ -23,11 +23,11 @@ var workLimits = map[result.WorkKind]workLimit{
 	// A page counts again after each sync, which several writes can share. Snapshots, checkpoints and compactions are bursts.
 	result.FileBytes: {inSet: 0.5, inPair: 0.5, apart: 1, perSecond: 256 << 10, burst: 64 << 20},
 	// Outside a set, Java's compiler C2 removes other allocations in each process, and at other times.
-	result.AllocatedBytes: {inSet: 0.07, inPair: 0.2, apart: 0.25, perSecond: 256 << 10, burst: 8 << 20},
+	result.AllocatedBytes: {inSet: 0.07, inPair: 0.2, apart: 0.25, perSecond: 128 << 10, burst: 8 << 20},
 	// The pool of connections sends SELECT 1 on each connection that was idle for half a second.
-	result.Statements: {inSet: 0.05, inPair: 0.05, apart: 0.1, perSecond: 15, burst: 200},
+	result.Statements: {inSet: 0.05, inPair: 0.05, apart: 0.1, perSecond: 10, burst: 200},
 	// Timers scan whole tables.
-	result.Rows: {inSet: 0.1, inPair: 0.1, apart: 0.25, perSecond: 50, burst: 10_000},
+	result.Rows: {inSet: 0.1, inPair: 0.1, apart: 0.25, perSecond: 10, burst: 10_000},
 }
 
 // background returns the part of the limit that does not grow with the old value, per request.

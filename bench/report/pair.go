@@ -77,7 +77,7 @@ func (p Pair) splitName(row compare.Row) (scenario, figure string) {
 
 func (p Pair) writeHTML(w io.Writer) error {
 	s := p.Summary
-	title := "Load test " + p.Scenario + ", old and new server: " + string(s.Comparison.Outcome()) + thresholdRemark(s.Thresholds)
+	title := "Old and new server under load (" + p.Scenario + "): " + string(s.Comparison.Outcome()) + thresholdRemark(s.Thresholds)
 	if len(s.CleanupFailures) > 0 {
 		title += ", and the clean-up failed"
 	}
