@@ -44,6 +44,10 @@ func (s *Search) sendFirstRound(ctx context.Context, kinds []traffic.Kind) (err 
 
 // sendSupported returns the kinds that both servers have accepted, and notes the other kinds.
 func (s *Search) sendSupported(ctx context.Context, kinds []traffic.Kind, count func(traffic.Kind) int) (accepted []traffic.Kind) {
+	// A server that hangs would otherwise cost a timeout for each kind.
+	const longestWithoutSuccess = 3 * time.Minute
+	lastSuccess := time.Now()
+
 	leftOut := map[string][]traffic.Kind{}
 	for _, k := range kinds {
 		if obstacle := cmp.Or(s.clients[oldSide].Obstacle(k), s.clients[newSide].Obstacle(k)); obstacle != "" {
@@ -57,6 +61,10 @@ func (s *Search) sendSupported(ctx context.Context, kinds []traffic.Kind, count 
 			return nil
 		case errs.first() == nil:
 			accepted = append(accepted, k)
+			lastSuccess = time.Now()
+		case time.Since(lastSuccess) > longestWithoutSuccess:
+			s.doubt(errs.first())
+			return nil
 		case s.isNewFailure(errs):
 			s.doubt(errs[newSide])
 		default:

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -125,8 +126,17 @@ func (c *connection) awaitPushes(ctx context.Context, count int) error {
 }
 
 func (c *connection) sendAll(ctx context.Context, items []item, steps ...step) error {
+	r := items[0].kind.row
+	var serial sync.Mutex
+
 	for _, s := range steps {
-		err := each(ctx, len(items), func(n int) error { return c.send(ctx, s(items[n]), items[n].kind.row.mayBeRefused) })
+		err := each(ctx, len(items), func(n int) error {
+			if r.isSerial {
+				serial.Lock()
+				defer serial.Unlock()
+			}
+			return c.send(ctx, s(items[n]), r.mayBeRefused)
+		})
 		if err != nil {
 			return err
 		}
@@ -134,16 +144,20 @@ func (c *connection) sendAll(ctx context.Context, items []item, steps ...step) e
 	return nil
 }
 
-// send retries a refused request, because Nacos applies some writes after it has answered them.
+// send retries a refused request, because Nacos applies some writes after it has answered them, and its database can deadlock.
 func (c *connection) send(ctx context.Context, r api.Request, mayBeRefused bool) error {
 	if isNothing(r) {
 		return nil
 	}
 
 	var answer api.Answer
-	isDone := poll.Until(ctx, time.Second, 200*time.Millisecond, func() bool {
+	isDone := false
+	attemptsLeft := 6
+	poll.Until(ctx, timeout, 200*time.Millisecond, func() bool {
 		answer = c.exchange(ctx, r)
-		return isSuccess(r, answer) || (mayBeRefused && !answer.IsMissing())
+		isDone = isSuccess(r, answer) || (mayBeRefused && !answer.IsMissing())
+		attemptsLeft--
+		return isDone || attemptsLeft == 0
 	})
 
 	switch {

@@ -64,6 +64,8 @@ type row struct {
 
 	// mayBeRefused is true if the request names missing data or is invalid.
 	mayBeRefused bool
+	// isSerial is true if concurrent writes can deadlock in the embedded database, as those of namespaces did on 1.4.8.
+	isSerial bool
 	// isHeld is true for long polls that the server holds. They have no steps.
 	isHeld bool
 	// ignoresPushes is true for clients that wait for a push of each item, and never acknowledge it.
@@ -128,7 +130,7 @@ var table = []row{
 		create: []step{publishBeta}, remove: []step{deleteBeta},
 	},
 	{
-		item: "role", count: few, ways: deletedOverHTTP, needsDisposable: true, needsLogin: true,
+		item: "role", count: few, ways: deletedOverHTTP, needsDisposable: true, needsLogin: true, isSerial: true,
 		create: []step{once(createUser), createRole}, remove: []step{deleteRole, once(deleteUser)},
 	},
 	{
@@ -148,7 +150,7 @@ var table = []row{
 		create: []step{createService}, remove: []step{deleteService}, undo: []step{deleteService},
 	},
 	{
-		item: "namespace and group", count: few, ways: deletedOverHTTP, needsDisposable: true,
+		item: "namespace and group", count: few, ways: deletedOverHTTP, isSerial: true, needsDisposable: true,
 		create: []step{createNamespace, inNewNamespace(publish), inNewNamespace(register)},
 		remove: []step{inNewNamespace(deregister), inNewNamespace(deleteConfig), inNewNamespace(deleteService), deleteNamespace},
 	},
