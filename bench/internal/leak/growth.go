@@ -54,6 +54,11 @@ func (g growth) limit(f figure) float64 {
 
 func (g growth) exceeds(f figure) bool { return g.excess(f) > g.limit(f) && !g.isRenamed(f) }
 
+// mayBeHidden reports whether the old server has shrunk, and the figure would exceed its limit if the new server had freed as much.
+func (g growth) mayBeHidden(f figure) bool {
+	return g.excess(f) <= g.limit(f) && g.of(newSide, f)-g.of(oldSide, f) > g.limit(f)
+}
+
 // mayExceedLater reports whether the figure would exceed its limit if only the old server cleaned up. A clean-up rarely lowers
 // resident memory: a healthy server uses that memory again in the next round.
 func (g growth) mayExceedLater(f figure) bool {

@@ -134,10 +134,7 @@ func (s *Search) confirm(ctx context.Context, now readings, suspects []figure) (
 	}
 
 	s.notify("leaks: the new server has kept more, so a second round follows: " + nameFigures(suspects))
-	if err := s.sendSecondRound(ctx); err != nil {
-		return nil, err
-	}
-	second, suspects, err := s.awaitCleanUp(ctx, now, suspects)
+	second, suspects, err := s.judgeSecondRound(ctx, now, suspects)
 	if err != nil || len(suspects) == 0 {
 		return nil, err
 	}
@@ -159,6 +156,24 @@ func (s *Search) confirm(ctx context.Context, now readings, suspects []figure) (
 	return describe(confirmed, last, parts), nil
 }
 
+// judgeSecondRound repeats its round once if the clean-up after the scenarios may have hidden a leak.
+func (s *Search) judgeSecondRound(ctx context.Context, from readings, suspects []figure) (growth, []figure, error) {
+	if err := s.sendSecondRound(ctx); err != nil {
+		return growth{}, nil, err
+	}
+	round, exceeding, err := s.awaitCleanUp(ctx, from, suspects)
+	hidden := filter(suspects, round.mayBeHidden)
+	if err != nil || len(hidden) == 0 {
+		return round, exceeding, err
+	}
+
+	s.notify("leaks: the clean-up after the scenarios may have hidden a leak, so that round runs again: " + nameFigures(hidden))
+	if err := s.sendSecondRound(ctx); err != nil {
+		return growth{}, nil, err
+	}
+	return s.awaitCleanUp(ctx, round.to, slices.Concat(exceeding, hidden))
+}
+
 // awaitCleanUp returns the growth in a round, and the suspects that exceed their limits. It ends early if no suspect is left.
 func (s *Search) awaitCleanUp(ctx context.Context, from readings, suspects []figure) (growth, []figure, error) {
 	const looks = 8
@@ -172,7 +187,8 @@ func (s *Search) awaitCleanUp(ctx context.Context, from readings, suspects []fig
 		}
 
 		round := growth{from, now}
-		if isLast || !slices.ContainsFunc(suspects, round.mayExceedLater) {
+		isOpen := slices.ContainsFunc(suspects, round.mayExceedLater) || slices.ContainsFunc(suspects, round.mayBeHidden)
+		if isLast || !isOpen {
 			return round, filter(suspects, round.exceeds), nil
 		}
 		poll.Sleep(ctx, min(s.cleanUp/looks, time.Until(end)))

@@ -167,3 +167,9 @@ func TestOnlyAStartedJVMIsAskedForItsObjects(t *testing.T) {
 	g.Expect(found["Kept"]).To(Equal(3.0))
 	g.Expect(found[direct]).To(BeNumerically(">", 30_000))
 }
+
+func TestAZombieCountsAsEnded(t *testing.T) {
+	zombie := start(t, "echo", "ready")
+
+	NewWithT(t).Eventually(func() error { return reading{}.addProcess(zombie.id, resident) }, "30s").Should(MatchError(os.ErrNotExist))
+}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"regexp"
 	"strconv"
 	"strings"
@@ -38,8 +39,11 @@ func (r reading) addProcess(id int, memory figure) error {
 	}
 
 	status, errStatus := p.NewStatus()
-	stat, errStat := p.Stat()
 	targets, errTargets := p.FileDescriptorTargets()
+	stat, errStat := p.Stat()
+	if errStat == nil && stat.VSize == 0 { // only root may list the files of a process that has ended
+		return fs.ErrNotExist
+	}
 	if err := errors.Join(errStatus, errStat, errTargets); err != nil {
 		return err
 	}

@@ -13,6 +13,16 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 )
 
+// stage says what a failure means. Another release may lack the requests of a trial, but must go on serving what it has accepted.
+type stage int
+
+const (
+	trial stage = iota
+	afterTrial
+)
+
+const trialItems = 4
+
 func (s *Search) send(ctx context.Context, k traffic.Kind, count int) failures {
 	return onBoth(func(side int) error {
 		if err := s.clients[side].Send(ctx, k, count); err != nil {
@@ -24,13 +34,12 @@ func (s *Search) send(ctx context.Context, k traffic.Kind, count int) failures {
 
 // sendFirstRound begins with a few items of each kind, which load the classes and show what the servers support.
 func (s *Search) sendFirstRound(ctx context.Context, kinds []traffic.Kind) (err error) {
-	const trialItems = 4
-	kinds = s.sendSupported(ctx, kinds, func(traffic.Kind) int { return trialItems })
+	kinds = s.sendSupported(ctx, kinds, trial)
 	if s.first.from, err = s.read(ctx); err != nil {
 		return err
 	}
 
-	s.kinds = s.sendSupported(ctx, kinds, func(k traffic.Kind) int { return k.Count })
+	s.kinds = s.sendSupported(ctx, kinds, afterTrial)
 	if len(s.kinds) == 0 {
 		return errors.New("expected items that both servers accept, found none")
 	}
@@ -43,7 +52,7 @@ func (s *Search) sendFirstRound(ctx context.Context, kinds []traffic.Kind) (err 
 }
 
 // sendSupported returns the kinds that both servers have accepted, and notes the other kinds.
-func (s *Search) sendSupported(ctx context.Context, kinds []traffic.Kind, count func(traffic.Kind) int) (accepted []traffic.Kind) {
+func (s *Search) sendSupported(ctx context.Context, kinds []traffic.Kind, at stage) (accepted []traffic.Kind) {
 	// A server that hangs would otherwise cost a timeout for each kind.
 	const longestWithoutSuccess = 3 * time.Minute
 	lastSuccess := time.Now()
@@ -55,7 +64,12 @@ func (s *Search) sendSupported(ctx context.Context, kinds []traffic.Kind, count 
 			continue
 		}
 
-		errs := s.send(ctx, k, count(k))
+		count := k.Count
+		if at == trial {
+			count = trialItems
+		}
+
+		errs := s.send(ctx, k, count)
 		switch {
 		case ctx.Err() != nil:
 			return nil
@@ -65,7 +79,7 @@ func (s *Search) sendSupported(ctx context.Context, kinds []traffic.Kind, count 
 		case time.Since(lastSuccess) > longestWithoutSuccess:
 			s.doubt(errs.first())
 			return nil
-		case s.isNewFailure(errs):
+		case s.isNewFailure(errs, at):
 			s.doubt(errs[newSide])
 		default:
 			const reason = "a server does not accept them"
@@ -81,8 +95,8 @@ func (s *Search) sendSupported(ctx context.Context, kinds []traffic.Kind, count 
 }
 
 // isNewFailure reports whether only the new server has failed, and no other release explains that.
-func (s *Search) isNewFailure(errs failures) bool {
-	return errs[oldSide] == nil && errs[newSide] != nil && s.isSameRelease
+func (s *Search) isNewFailure(errs failures, at stage) bool {
+	return errs[oldSide] == nil && errs[newSide] != nil && (s.isSameRelease || at == afterTrial)
 }
 
 func (s *Search) sendSecondRound(ctx context.Context) error {

@@ -17,23 +17,31 @@ const changesInRound = 8
 func (s *Search) testStall(ctx context.Context, clients [2]*traffic.Client) {
 	var stalls [2]*traffic.Stall
 	errs := onBoth(func(side int) (err error) {
-		const changesToFillWindows = 4
-		if stalls[side], err = clients[side].Stall(ctx); err != nil {
-			return err
-		}
-		return stalls[side].Push(ctx, changesToFillWindows)
+		stalls[side], err = clients[side].Stall(ctx)
+		return err
 	})
 	defer stalls[oldSide].Close(ctx)
 	defer stalls[newSide].Close(ctx)
 
+	s.pushToStalled(ctx, errs, func(changes int) failures {
+		return onBoth(func(side int) error { return stalls[side].Push(ctx, changes) })
+	})
+}
+
+// pushToStalled gets the failures of the subscriptions. A server that has accepted them must go on pushing to the client that reads.
+func (s *Search) pushToStalled(ctx context.Context, errs failures, push func(changes int) failures) {
+	const changesToFillWindows = 4
+	at := trial
 	if errs.first() == nil {
-		errs = s.judgeStall(ctx, func(changes int) failures {
-			return onBoth(func(side int) error { return stalls[side].Push(ctx, changes) })
-		})
+		at = afterTrial
+		errs = push(changesToFillWindows)
+	}
+	if errs.first() == nil {
+		errs = s.judgeStall(ctx, push)
 	}
 
 	const subject = "clients that stop reading"
-	if s.isNewFailure(errs) {
+	if s.isNewFailure(errs, at) {
 		s.doubt(fmt.Errorf("%s: %w", subject, errs[newSide]))
 	} else if err := errs.first(); err != nil {
 		s.note(notCompared(subject, err.Error()))

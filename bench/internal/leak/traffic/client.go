@@ -81,12 +81,22 @@ func (c *Client) Obstacle(k Kind) string {
 		return "a server has no HTTP API v1"
 	case k.row.needsDisposable && !c.source.IsDisposable():
 		return "they are not sent to a running server"
+	case k.row.needsDisposable && hasDatabaseOfUser(c.source):
+		return "they are not sent to a server with your database"
 	case k.row.needsLogin && c.target.User == "":
 		return "they need --user and --password for both servers"
 	case k.row.needsUDP && c.udp == nil:
 		return "there is no socket for UDP"
 	}
 	return ""
+}
+
+// hasDatabaseOfUser reports whether the data of a started server outlasts the run.
+func hasDatabaseOfUser(source fixtures.Source) (isOfUser bool) {
+	if started, knows := source.(interface{ Database() (bool, bool) }); knows {
+		isOfUser, _ = started.Database()
+	}
+	return isOfUser
 }
 
 // Send makes a number of new items come and go. Expiring items are still on the server when it returns.

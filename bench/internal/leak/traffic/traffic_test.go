@@ -116,3 +116,18 @@ func TestStalledClientsStayConnected(t *testing.T) {
 		g.Expect(countData(source.Server())).To(Equal(before))
 	})
 }
+
+type withDatabaseOfUser struct{ fixtures.Source }
+
+func (withDatabaseOfUser) Database() (isOfUser, isOfRun bool) { return true, false }
+
+func TestADatabaseOfTheUserGetsNoAccountsOrNamespaces(t *testing.T) {
+	c := NewClient(withDatabaseOfUser{start(t, "2.5")})
+	defer c.Close()
+
+	for _, k := range Kinds() {
+		if k.row.needsDisposable {
+			NewWithT(t).Expect(c.Obstacle(k)).To(ContainSubstring("your database"), k.Item)
+		}
+	}
+}
