@@ -31,6 +31,8 @@ type SetOptions struct {
 	OnlyC1 bool
 	// Leaks adds the search for leaks, whose time is not part of Length. It can exhaust a server that has a leak.
 	Leaks bool
+	// RequiresLeaks makes the verdict unresolved if that search is impossible, as with containers.
+	RequiresLeaks bool
 	// PIDs are the processes of running servers for that search, or 0.
 	PIDs [2]int
 	// Notify gets lines of progress. It may be nil.
@@ -113,7 +115,7 @@ func (t *setTest) beginSearchForLeaks(ctx context.Context) (finish func()) {
 	}
 
 	servers := [2]leak.Server{{Source: t.sources[0], PID: t.PIDs[0]}, {Source: t.sources[1], PID: t.PIDs[1]}}
-	search := leak.Begin(ctx, servers, t.Notify)
+	search := leak.Begin(ctx, servers, t.RequiresLeaks, t.Notify)
 	return func() { t.set.AddLeaks(search.Finish(ctx)) }
 }
 

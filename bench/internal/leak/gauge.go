@@ -6,7 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"slices"
 	"sync"
+
+	"github.com/prometheus/procfs"
 
 	"github.com/nacos-tck/nacos-tck/bench/internal/inspect"
 )
@@ -23,7 +26,7 @@ type gauge struct {
 func newGauge(ctx context.Context, servers [2]Server) (g *gauge, notes []string, err error) {
 	g = &gauge{servers: servers, memory: resident}
 	for _, s := range servers {
-		if len(s.processes()) == 0 {
+		if !slices.ContainsFunc(s.processes(), mayBeServer) {
 			return nil, nil, errors.New("it needs the processes of both servers on Linux, outside containers; name running servers with --server-pid")
 		}
 		for _, id := range s.processes() {
@@ -51,6 +54,31 @@ func newGauge(ctx context.Context, servers [2]Server) (g *gauge, notes []string,
 		}
 	}
 	return g, notes, nil
+}
+
+// mayBeServer is false for a process that listens at no TCP port, such as "docker run".
+func mayBeServer(id int) bool {
+	const listening = 0x0a // TCP_LISTEN of Linux
+
+	p, errProcess := procfs.NewProc(id)
+	network, errNetwork := procfs.NewFS(fmt.Sprint("/proc/", id))
+	if errProcess != nil || errNetwork != nil {
+		return false
+	}
+
+	targets, errTargets := p.FileDescriptorTargets()
+	overIPv4, errSockets := network.NetTCP()
+	if errTargets != nil || errSockets != nil { // the first reading explains a missing permission
+		return true
+	}
+
+	overIPv6, _ := network.NetTCP6() // a machine can lack IPv6
+	for _, socket := range slices.Concat(overIPv4, overIPv6) {
+		if socket.St == listening && slices.Contains(targets, fmt.Sprintf("socket:[%d]", socket.Inode)) {
+			return true
+		}
+	}
+	return false
 }
 
 func (s Server) processes() []int {

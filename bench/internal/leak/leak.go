@@ -54,13 +54,18 @@ type Search struct {
 }
 
 // Begin tests clients that stop reading, and sends the first round. The caller may then use the servers, and must call Finish.
-func Begin(ctx context.Context, servers [2]Server, notify func(string)) *Search {
+// If the search is required but impossible, the new server does not pass.
+func Begin(ctx context.Context, servers [2]Server, isRequired bool, notify func(string)) *Search {
 	s := &Search{notify: notify, cleanUp: cleanUpTime}
 	s.isSameRelease = servers[oldSide].Source.Target().Version == servers[newSide].Source.Target().Version
 
 	g, notes, err := newGauge(ctx, servers)
 	if err == nil {
 		err = onBoth(func(side int) error { return checkHarm(ctx, servers[side].Source) }).first()
+	}
+	if err != nil && isRequired {
+		s.doubt(err)
+		return s
 	}
 	if err != nil {
 		s.note(notCompared("leaks", err.Error()))

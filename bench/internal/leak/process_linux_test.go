@@ -143,7 +143,13 @@ func TestOnlyAStartedJVMIsAskedForItsObjects(t *testing.T) {
 	const program = `class Kept {
 		static Object buffer = java.nio.ByteBuffer.allocateDirect(30_000_000);
 		static Object[] all = {new Kept(), new Kept(), new Kept()};
-		public static void main(String[] args) throws Exception { new Kept(); System.out.println("ready"); Thread.sleep(600_000); }
+		static Object port;
+		public static void main(String[] args) throws Exception {
+			port = new java.net.ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress());
+			new Kept();
+			System.out.println("ready");
+			Thread.sleep(600_000);
+		}
 	}`
 
 	g := NewWithT(t)

@@ -46,6 +46,7 @@ func (f *benchFlags) pairSet(c *cobra.Command, servers [2]target.Spec, leaks boo
 	o.Leaks = a.IsOwned() && b.IsOwned()
 	if c.Flags().Changed("leaks") {
 		o.Leaks = leaks
+		o.RequiresLeaks = leaks
 	}
 	if o.Leaks {
 		if err := prepareSearchForLeaks(&a.Spec, &b.Spec, f.pids); err != nil {
