@@ -97,10 +97,13 @@ func typeOnly(value any) any {
 	return value
 }
 
+// registryProperties have what the cases of the AI registry write.
+var registryProperties = strings.Fields(`description bizTags commitMsg scope skillMd template`)
+
 // isUserData reports whether a property has what a case has written, or what follows from that.
 func isUserData(property string) bool {
 	name := compare.PropertyOf(property)
-	return slices.Contains(compare.Stored, name) || slices.Contains(compare.Derived, name) || slices.Contains(compare.Echoed, name)
+	return slices.Contains(slices.Concat(compare.Stored, compare.Derived, compare.Echoed, registryProperties), name)
 }
 
 // mayVary reports whether an entry for the property would hide the change, and would not be too broad.

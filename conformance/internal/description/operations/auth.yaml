@@ -131,7 +131,13 @@ operations:
 
   - name: login
     access: anybody
-    routes: {v1-client: POST /v1/auth/login, v1-client-users: POST /v1/auth/users/login, v3-client: POST /v3/auth/user/login}
+    routes:
+      v1-client: POST /v1/auth/login
+      v1-client-users: POST /v1/auth/users/login
+      v3-client: POST /v3/auth/user/login
+      # Nacos 3.2 keeps these routes of v1 for older clients.
+      v3-client-older: POST /v1/auth/login
+      v3-client-users: POST /v1/auth/users/login
     parameters: [triedUser, triedPassword]
     given: twins
     cases:

@@ -10,11 +10,13 @@
   reason: they succeed only after a pipeline has run a program, so only their refusals are compared
 - routes: /plugin/config$
   reason: no plugin of Nacos takes settings in this way, so only their refusals are compared
+- routes: /v3/auth/user/admin$
+  reason: it succeeds only on a server without an administrator, so only its refusal is compared
 - routes: ^GET /(registry|v0)/
   reason: Nacos serves them only with a setting, on a further port
 - routes: ^GET /(legacy)?$|/index.html|/next$|/auth(/users)?/password$
   reason: they serve the pages of the console
-- routes: /actuator|/prometheus
+- routes: /actuator|/prometheus|/v3/admin/cs/ops/derby$
   reason: Nacos serves them only with a setting
 - routes: /communication/|/ns/raft/|/distro/|/cluster/(report|state)$|/service/(status|checksum)$|/server/status$|/upgrade/|^(Distro|Member|Server|ConfigChangeCluster|Plugin)\w*Request$
   reason: they are for the traffic between nodes, or for their upgrade

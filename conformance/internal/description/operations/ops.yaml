@@ -77,10 +77,10 @@ operations:
       v3: GET /v3/admin/ns/ops/metrics
     parameters: [onlyStatus]
     shows: [status, serviceCount, instanceCount, clientCount]
-  # Nacos 3.2 keeps this route of v1, with which the Java client asks whether the server is up.
+  # Nacos 3.2 keeps these routes of v1, with which the Java client asks whether the server is up.
   - name: get-status
     access: anybody
-    routes: {v3-client: GET /v1/ns/operator/metrics}
+    routes: {v3-client: GET /v1/ns/operator/metrics, v3-client-ops: GET /v1/ns/ops/metrics}
     shows: [status]
   - name: get-switches
     access: admin
