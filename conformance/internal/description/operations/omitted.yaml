@@ -26,7 +26,7 @@
   reason: they disconnect other clients
 - routes: /ops/(derby/import|data/removal)
   reason: they replace the whole database
-- routes: /v1/ns/api(/|$)
+- routes: /v1/ns/api/(allDomNames|clientBeat|srvIPXT)
   reason: they are for the clients of Nacos 0.x
 - routes: /v2/ns/service/\*$|/v2/core/cluster/nodes
   reason: only Nacos 2.0 and 2.1 have them, and no client uses them
