@@ -45,9 +45,12 @@ var resourceKinds = []resourceKind{
 	{"ai", regexp.MustCompile(`/ai/|^\w*(Mcp|Agent|Prompt)`), []string{"mcpName", "agentName", "skillName", "promptKey"}, "tck"},
 }
 
+// ignoresNamespace matches the routes that name a namespace, and for which no right on it is enough. Measured on Nacos 3.2.2.
+var ignoresNamespace = regexp.MustCompile(`FuzzyWatchRequest$|/console/cs/config/listener/ip$`)
+
 // resourcesOf returns the narrowest resource for the ordinary request of a route, and the resources that differ from it in one part.
 func resourcesOf(r *description.Route) (own string, near []string) {
-	if r.Access == "admin" {
+	if r.Access == "admin" || ignoresNamespace.MatchString(r.String()) {
 		return everything, nil
 	}
 
