@@ -212,6 +212,11 @@ func (f *conformanceFlags) starter(spec target.Spec, needs target.Options, name 
 
 // limited returns a started server as if it were a running server, if the other build is one. Both builds then get the same requests.
 func (f *conformanceFlags) limited(source fixtures.Source, needs target.Options) fixtures.Source {
+	// With its jars, the old build would give its further servers context paths that the tested build cannot have.
+	if f.old != nil && f.tested.Kind() != target.Distribution {
+		source.Target().Jars = nil
+	}
+
 	if !f.testsBothAsRunning || !source.IsDisposable() {
 		return source
 	}
