@@ -33,6 +33,8 @@ func (s *Sweep) rightsChecks() []engine.Check {
 
 	example := &testcase.Case{Route: s.line.Steps["login"], Class: testcase.ByCaller, Origin: testcase.Extra}
 	for i := range all {
+		all[i].Verify = s.verifyUnrecorded(all[i].ID)
+
 		rule := &all[i].Rule
 		if !rule.Applies {
 			continue

@@ -5,15 +5,19 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 func TestRightsAreJustEnough(t *testing.T) {
@@ -42,6 +46,49 @@ func TestRightsAreJustEnough(t *testing.T) {
 	// The reference server does not take the permission from the target of a clone, so only the request is tested.
 	clone := cases[slices.IndexFunc(cases, func(c *testcase.Case) bool { return strings.HasPrefix(c.Name, "without namespaceId") })]
 	NewWithT(t).Expect(clone.Route.Request(nil).Fields).To(And(HaveKey("targetNamespaceId"), Not(HaveKey("namespaceId"))))
+}
+
+func TestRightsDoNotPassWithoutTheirUsers(t *testing.T) {
+	run := func(old *baseline.File, refused string) (result reports.Result, kept *baseline.File) {
+		s := fullSweep("3.2")
+		s.options.Answers = baseline.New()
+		s.oracle.Baseline = old
+		s.deployment.HasOwnStorage = true
+		s.intercept = func(next send.Transport) send.Transport {
+			return func(r description.Request) send.Response {
+				if r.Route.Name == refused {
+					r.Path = "/none"
+				}
+				return next(r)
+			}
+		}
+
+		// The reference server lacks skills, which must not end the whole check.
+		check := s.rightsChecks()[0]
+		cases := slices.DeleteFunc(s.casesOf(check.ID), func(c *testcase.Case) bool {
+			return c.Route.ID() != "get-config.v3-client" && c.Route.ID() != "get-skill.v3"
+		})
+
+		synctest.Test(t, func(t *testing.T) {
+			log := &reports.Log{Ends: []reports.TimelineEnd{{Timeline: check.Scenarios[0], Outcome: reports.OutcomeRecorded}}}
+			rec := engine.NewRecorder(check.Scenarios[0], time.Now(), func(e reports.Event) { log.Append(e) })
+			NewWithT(t).Expect(s.record(t.Context(), protected.Start(t, "3.2"), cases, rec)).To(Succeed())
+			result = engine.Evaluate([]engine.Check{check}, log, engine.LatenessPolicy{})[0]
+		})
+		return result, s.options.Answers
+	}
+
+	_, withoutUsers := run(nil, "create-user")
+	result, _ := run(withoutUsers, "create-user")
+	NewWithT(t).Expect(result.Verdict).To(Equal(reports.Inapplicable))
+	NewWithT(t).Expect(result.Reason).To(ContainSubstring("create-user"))
+
+	_, withUsers := run(nil, "")
+	result, _ = run(withUsers, "")
+	NewWithT(t).Expect(result.Verdict).To(Equal(reports.Pass))
+
+	result, _ = run(withUsers, "create-user")
+	NewWithT(t).Expect(result.Baseline.Differences).NotTo(BeEmpty())
 }
 
 func TestFurtherServersKeepThePathsOfTheBaseline(t *testing.T) {

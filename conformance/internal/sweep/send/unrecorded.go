@@ -32,7 +32,7 @@ func (r *Run) withoutAbsentAreas(ctx context.Context, cases []*testcase.Case, re
 		}
 		if refusals[area] == "" {
 			kept = append(kept, c)
-		} else {
+		} else if c.OwnCheck == "" { // any other check also has cases of other areas
 			absent[c.Check()] = refusals[area]
 		}
 	}
@@ -59,7 +59,7 @@ func (r *Run) refusalOf(ctx context.Context, probe *description.Route) string {
 	return fmt.Sprintf("the server lacks this API: it answers %s with the status %d", probe, answer.Status)
 }
 
-// writeRefusals records the unrecorded routes whose ordinary request has never succeeded.
+// writeRefusals records the unrecorded routes whose ordinary request has never succeeded, and the checks of rights without users.
 func (col *Collector) writeRefusals(cases []*testcase.Case, rec *engine.Recorder) {
 	isSuccess := func(a baseline.Attempt) bool { return !a.IsBlocked && a.Answer.Outcome == compare.Accepted }
 	refusals := map[string]string{} // by check
@@ -77,9 +77,31 @@ func (col *Collector) writeRefusals(cases []*testcase.Case, rec *engine.Recorder
 		}
 	}
 
+	for _, check := range []string{testcase.EnoughRightsCheck, testcase.MissingRightCheck} {
+		if reason := col.whyAllAreBlocked(cases, check); reason != "" {
+			refusals[check] = reason
+		}
+	}
+
 	if len(refusals) > 0 {
 		rec.Fact(judge.RefusedEvent, refusals)
 	}
+}
+
+// whyAllAreBlocked returns "" unless the server has refused the set-up of each case of a check.
+func (col *Collector) whyAllAreBlocked(cases []*testcase.Case, check string) (reason string) {
+	for _, c := range cases {
+		if c.Check() != check {
+			continue
+		}
+
+		answers := col.results.Decisions[c].Answers
+		if len(answers) == 0 || slices.ContainsFunc(answers, func(a baseline.Attempt) bool { return !a.IsBlocked }) {
+			return ""
+		}
+		reason = fmt.Sprintf("no set-up of a case succeeds: %s gets %.200s", answers[0].Answer.Route, answers[0].Answer)
+	}
+	return reason
 }
 
 // wholeView returns the view of a read of an unrecorded area. No list says which of its properties show a write, so all do.
