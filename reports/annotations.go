@@ -21,7 +21,12 @@ func WriteAnnotations(w io.Writer, run *Run) error {
 			break
 		}
 
-		lines := []string{plaintext.Cut(e.Title, longest), plaintext.Cut(e.Case(), longest) + ": " + e.Proof(longest), e.Again(run)}
+		lines := []string{plaintext.Cut(e.Title, longest)}
+		for _, sentence := range e.Also(mostAlso) {
+			lines = append(lines, "And: "+plaintext.Cut(sentence, longest))
+		}
+
+		lines = append(lines, plaintext.Cut(e.Case(), longest)+": "+e.Proof(longest), e.Again(run))
 		if e.Fails() {
 			lines = append(lines, "To accept it, add "+run.acceptFlag()+" to the command of the run.")
 		}

@@ -48,7 +48,18 @@ type Acceptance struct {
 }
 
 func (d Difference) isAcceptedBy(a Acceptance) bool {
-	return a.Case == d.Case && a.Cause == d.Cause && (a.Value == "" || a.Value == d.Value) && (a.Limit == 0 || d.Count <= a.Limit)
+	if a.Case != d.Case || a.Cause != d.Cause {
+		return false
+	}
+	return (a.Value == "" || a.Value == d.Value || a.Value == d.ValueToAccept()) && (a.Limit == 0 || d.Count <= a.Limit)
+}
+
+// ValueToAccept returns the value for an expectations file. It has the new name of a property, so that it does not accept a loss.
+func (d Difference) ValueToAccept() string {
+	if d.RenamedTo == "" {
+		return d.Value
+	}
+	return d.Value + "; renamed to " + d.RenamedTo
 }
 
 // BaselineComparison compares one check with the baseline.
@@ -88,6 +99,10 @@ type Difference struct {
 	IsOpenAccess bool `json:"openAccess,omitempty"`
 	// IsDeclared is true if the jars of the builds differ in a route. Such a difference needs no repetition.
 	IsDeclared bool `json:"declared,omitempty"`
+	// IsInapplicable is true for a check that no longer applies. IsOpenAccess is then true if its API no longer asks for a login.
+	IsInapplicable bool `json:"inapplicable,omitempty"`
+	// RenamedTo is the name under which the answer now has the value of a lost property.
+	RenamedTo string `json:"renamedTo,omitempty"`
 	// IsEffect is true if a read after the request of the case differs.
 	IsEffect bool `json:"effect,omitempty"`
 	// Requests are that request and that read, as lines of a shell script, in which gRPC payloads are comments. Setup creates their data.
@@ -162,10 +177,14 @@ func (r *Run) compareWith(b *Baseline, expectations []Expectation, confirmation 
 		c.Expectation = b.standingOf(*c)
 		c.addDifferences(c.differenceOfVerdict(before, expectations))
 		c.applyDecisions(confirmation.suspectsOf(c.ID))
+		if c.Expectation.Status == Unexpected {
+			c.BaselineSymptoms = b.Symptoms[c.ID]
+		}
 		if c.Baseline == nil {
 			continue
 		}
 
+		markRenamed(c.Baseline.Differences)
 		for j := range c.Baseline.Differences {
 			d := &c.Baseline.Differences[j]
 			at := slices.IndexFunc(b.Accepted, d.isAcceptedBy)
@@ -193,7 +212,10 @@ func (c *CheckResult) differenceOfVerdict(before Verdict, expectations []Expecta
 
 	switch {
 	case before == Pass && c.Verdict == Inapplicable && c.Code != NoRequest && !c.cannotBeCompared():
-		return []Difference{{Case: c.ID, Kind: ChangedBehaviour, Cause: "A check that has passed no longer applies", Detail: c.Reason, Value: c.Code}}
+		return []Difference{{
+			Case: c.ID, Kind: ChangedBehaviour, Cause: "A check that has passed no longer applies", Detail: c.Reason, Value: c.Code,
+			IsInapplicable: true, IsOpenAccess: c.Obstacle == ObstacleOpenAPI,
+		}}
 	case failed(before) && c.Verdict == Pass && !mayPass && !hasCases:
 		return []Difference{{Case: c.ID, Kind: FailureGone, Cause: "A check no longer fails", Detail: c.Sentence, Value: string(Pass)}}
 	}
@@ -345,10 +367,12 @@ func unusedStatement(unused []Acceptance) []Statement {
 		return nil
 	}
 
+	// An entry of the file has an acceptance for each of its cases.
+	entries := groupBy(unused, func(a Acceptance) [3]string { return [3]string{a.Cause, a.Value, a.Reason} })
 	s := Statement{
 		Topic: "unused-acceptances", Kind: StatementWarning,
-		Text: fmt.Sprintf("The expectations file has %s that the run does not have. Remove them, because they could hide a later change.",
-			number(len(unused), "accepted change")),
+		Text: fmt.Sprintf("The expectations file has %s with %s that the run does not have. Remove those cases, because they could hide a later change.",
+			number(len(entries), "accepted change"), number(len(unused), "case")),
 	}
 	for _, a := range unused {
 		s.Details = append(s.Details, strings.TrimSuffix(a.Case+": "+a.Cause+": "+a.Value, ": "))

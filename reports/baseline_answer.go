@@ -1,8 +1,10 @@
 package reports
 
 import (
+	"cmp"
 	"html"
 	"regexp"
+	"strconv"
 	"strings"
 )
 
@@ -31,6 +33,16 @@ type AnswerChange struct {
 	AgedItem string `json:"agedItem,omitempty"`
 	// Inputs are the parameters to which the case gives other values.
 	Inputs []string `json:"inputs,omitempty"`
+	// Request is the route of the case, and Given has the routes of its set-up. A payload type with several uses names its use:
+	// "InstanceRequest (type=deregisterInstance)". Old data, and reports up to release 0.7.0, lack this field and the following fields.
+	Request string   `json:"request,omitempty"`
+	Given   []string `json:"given,omitempty"`
+	// IsUnchanged is true if a read after the write shows the same at the path as before that write.
+	IsUnchanged bool `json:"unchanged,omitempty"`
+	// IsAsNacos is true if an item is now present or absent after the write as it is on Nacos, in whatever form.
+	IsAsNacos bool `json:"asNacos,omitempty"`
+	// IsProtected is true for the answer to a write of a built-in item, such as the role of administrators.
+	IsProtected bool `json:"protected,omitempty"`
 }
 
 // AnswerSide is what one of two runs has answered.
@@ -73,6 +85,74 @@ func (d Difference) answer() AnswerChange {
 		return AnswerChange{}
 	}
 	return *d.Answer
+}
+
+// request returns the route of the case.
+func (d Difference) request() string { return cmp.Or(d.answer().Request, d.Route) }
+
+// operation returns the operation of the case, which begins its id.
+func (d Difference) operation() string {
+	name, _, _ := strings.Cut(d.Case, ".")
+	return name
+}
+
+// form is the way in which an answer has changed.
+type form int
+
+const (
+	otherStatus form = iota
+	otherWording
+	otherOrder
+	otherBody
+	otherValue
+	removedProperty
+	addedProperty
+	fewerItems // a list has fewer copies of an entry, or a read no longer finds its item
+	moreItems
+)
+
+func (a AnswerChange) form() form {
+	switch a.Part {
+	case PartWording:
+		return otherWording
+	case PartOrder:
+		return otherOrder
+	case PartProperty:
+		return a.formOfProperty()
+	case PartEntries:
+		before, _ := strconv.Atoi(a.Before.Value)
+		after, _ := strconv.Atoi(a.After.Value)
+		if after < before {
+			return fewerItems
+		}
+		return moreItems
+	}
+
+	switch {
+	case a.isAboutData() && a.After.Class == AnswerNotFound:
+		return fewerItems
+	case a.isAboutData() && a.Before.Class == AnswerNotFound:
+		return moreItems
+	}
+	return otherStatus
+}
+
+func (a AnswerChange) formOfProperty() form {
+	switch {
+	case a.After.Value == "":
+		return removedProperty
+	case a.Before.Value == "":
+		return addedProperty
+	case a.isOfWholeBody():
+		return otherBody
+	}
+	return otherValue
+}
+
+// isOfItems reports whether whole items differ, and not only their properties.
+func (a AnswerChange) isOfItems() bool {
+	form := a.form()
+	return form == fewerItems || form == moreItems || form == otherBody
 }
 
 // isAboutData reports whether both runs have served the request, and at least one has found data.

@@ -2,7 +2,6 @@ package reports
 
 import (
 	"cmp"
-	"encoding/json"
 	"slices"
 	"strings"
 )
@@ -16,7 +15,9 @@ type entry struct {
 	Word   string
 	impact impact
 	// Differences begin with the best example. An entry for checks that no changed answer explains has none.
-	Differences []checkDifference
+	Differences []*checkDifference
+	// claims have the differences that follow no other difference.
+	claims []claim
 	// Checks have an unexpected result for another reason than their differences.
 	Checks []CheckResult
 	// sharesChecksWith has the numbers of the other failing entries that the checks of this entry show.
@@ -27,8 +28,10 @@ type entry struct {
 type checkDifference struct {
 	Difference
 	check string
-	// follows is true if another difference explains this difference.
-	follows bool
+	// leader is the difference that explains this difference, or nil.
+	leader *checkDifference
+	// blamesWrite is true if the write of the case has changed, and not the read that shows the difference.
+	blamesWrite bool
 }
 
 // impact orders the entries, the worst first.
@@ -80,8 +83,12 @@ func (d Difference) impact() impact {
 	switch {
 	case a.Before.Class == AnswerForbidden && isLetIn(a.After):
 		return accessAllowed
-	case isOfCaller && isLetIn(a.Before) && a.After.Class == AnswerForbidden:
+	case a.IsProtected && a.Before.Class != AnswerSuccess && a.Before.Class != AnswerNoRoute && a.After.Class == AnswerSuccess:
+		return accessAllowed
+	case isLetIn(a.Before) && a.After.Class == AnswerForbidden:
 		return accessRefused
+	case a.IsAsNacos, a.IsWrite && a.isOfWholeBody() && a.form() == removedProperty: // an acknowledgement is no stored data
+		return otherChange
 	case a.Part == PartProperty && a.After.Value != "" && a.Before.Value == "null" && !a.isOfWholeBody(): // a property is now filled in
 		return otherChange
 	case a.isAboutData():
@@ -107,6 +114,8 @@ func (c CheckResult) impact() impact {
 		return accessAllowed
 	case c.Deviation == nil:
 		return otherChange
+	case c.wasForbidden():
+		return accessRefused
 	}
 
 	switch c.Deviation.Kind {
@@ -143,28 +152,24 @@ func (r *Run) changes() []entry {
 	slices.SortStableFunc(entries, worstFirst)
 
 	open := entry{Title: "Some checks could not be decided", Word: string(Inconclusive), impact: noVerdict}
-	unexplained := *r
-	unexplained.Checks = nil
-	for _, c := range r.Checks {
-		if c.Expectation.Status == Expected || c.Code == Changed {
-			continue
-		}
-
+	rest := *r
+	rest.Checks = nil
+	for _, c := range r.newResults() {
 		if at := slices.IndexFunc(entries, c.failsBecauseOf()); at >= 0 {
 			entries[at].Checks = append(entries[at].Checks, c)
 		} else if c.Verdict == Inconclusive {
 			open.Checks = append(open.Checks, c)
 		} else {
-			unexplained.Checks = append(unexplained.Checks, c)
+			rest.Checks = append(rest.Checks, c)
 		}
 	}
 
 	if len(open.Checks) > 0 {
 		entries = append(entries, open)
 	}
-	for _, p := range unexplained.Problems() {
+	for _, p := range rest.Problems() {
 		first := p.Checks[0]
-		entries = append(entries, entry{Title: p.Title, Word: strings.ToLower(findingWord(first)), impact: first.impact(), Checks: p.Checks})
+		entries = append(entries, entry{Title: titleOfChecks(p), Word: strings.ToLower(findingWord(first)), impact: first.impact(), Checks: p.Checks})
 	}
 
 	slices.SortStableFunc(entries, worstFirst)
@@ -218,61 +223,8 @@ func (e entry) answer() AnswerChange {
 
 // isOrdinary reports whether the entry shows without unusual parameters.
 func (e entry) isOrdinary() bool {
-	return len(e.Checks) > 0 || slices.ContainsFunc(e.Differences, func(d checkDifference) bool { return d.answer().IsOrdinary })
+	return len(e.Checks) > 0 || slices.ContainsFunc(e.Differences, func(d *checkDifference) bool { return d.answer().IsOrdinary })
 }
 
 // Fails reports whether the entry fails the run.
 func (e entry) Fails() bool { return e.impact < noVerdict }
-
-// failsBecauseOf returns a function that reports whether the evidence of a failed check has one of the new answers of an entry.
-func (c CheckResult) failsBecauseOf() func(entry) bool {
-	var exchanges []exchange
-	for _, e := range c.Evidence {
-		var x exchange
-		if json.Unmarshal(e.Data, &x) == nil {
-			exchanges = append(exchanges, x)
-		}
-	}
-
-	return func(e entry) bool {
-		return e.Fails() && failed(c.Verdict) && slices.ContainsFunc(e.Differences, func(d checkDifference) bool {
-			return c.isEffectOf(d.Difference) || slices.ContainsFunc(exchanges, func(x exchange) bool { return c.hasMet(d.Difference, x) })
-		})
-	}
-}
-
-// hasMet reports whether an exchange of the check shows a difference. The same route is not enough, because most checks share a few reads.
-func (c CheckResult) hasMet(d Difference, x exchange) bool {
-	a := d.answer()
-	if !x.isFor(a.Route) || x.Status != a.After.Status {
-		return false
-	}
-
-	isDirect := !d.IsEffect && (a.IsOrdinary || a.IsOfCaller)
-	switch {
-	case a.isAboutData() && a.Part == PartProperty && !a.isOfWholeBody():
-		return (isDirect || a.AgedItem != "") && mentions(c.Reason, a.Property)
-	case a.isAboutData():
-		return isDirect
-	case a.After.Class == AnswerSuccess && a.IsOfCaller: // the evidence must be the request that should have been forbidden, and no set-up
-		return c.Area == authArea && len(c.Evidence) == 1 && c.impact() != newError
-	case a.After.Class == AnswerSuccess:
-		return c.Deviation != nil && c.Deviation.Kind == Accepted
-	}
-	return a.Part == PartStatus && hasWordsOf(x.Body, a.After.gist())
-}
-
-// isFor reports whether the request has a route: a method with a path, or a payload type.
-func (x exchange) isFor(route string) bool {
-	method, path, isHTTP := strings.Cut(route, " ")
-	if !isHTTP {
-		return route != "" && x.Type == route
-	}
-
-	url, _, _ := strings.Cut(x.URL, "?")
-	return x.Method == method && matches("*"+path, url)
-}
-
-func hasWordsOf(text, words string) bool {
-	return !slices.ContainsFunc(strings.Fields(words), func(word string) bool { return !strings.Contains(text, word) })
-}

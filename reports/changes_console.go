@@ -11,25 +11,22 @@ import (
 // gate prints a run with a baseline that has not passed: the verdict, the list, and little else.
 func (c *console) gate() {
 	c.verdict()
-	for _, s := range c.run.gateSummaries() {
-		c.shortWarning(s)
-	}
 	c.counts()
-	for _, s := range c.run.statements(StatementWarning) {
-		c.shortWarning(s)
-	}
 	c.line("")
 	c.changes()
 
+	for _, s := range c.run.gateStatements() {
+		c.shortWarning(s)
+	}
 	for _, note := range c.run.gateNotes() {
 		c.wrapped(note, 0)
 	}
 	c.line("Requests with their set-up, all cases and what was not tested: --verbose, or %s in the directory of --out", HTMLFile)
 }
 
-// gateSummaries leaves out the rating for clients, which is no comparison with the baseline.
-func (r *Run) gateSummaries() []Statement {
-	return slices.DeleteFunc(r.statements(StatementSummary), func(s Statement) bool { return s.Topic == topicClients })
+// gateStatements returns what follows the list. It leaves out the rating for clients, which is no comparison with the baseline.
+func (r *Run) gateStatements() []Statement {
+	return slices.DeleteFunc(r.statements(StatementSummary, StatementWarning), func(s Statement) bool { return s.Topic == topicClients })
 }
 
 // gateNotes returns the results of the repetitions, the share of tested routes, and what stays on the server.
@@ -78,7 +75,18 @@ func (c *console) harmless(entries []entry) {
 // entry prints the title, an example for the first entries, and how to repeat the entry.
 func (c *console) entry(e entry) {
 	const margin, leastProof, mostExamples = "    ", 60, 18
-	c.line("%2d  %s: %s", e.Number, strings.ToUpper(e.Word), e.Title)
+	fmt.Fprintf(&c.out, "%2d  ", e.Number)
+	c.wrapped(plaintext.Line(strings.ToUpper(e.Word)+": "+e.Title), len(margin))
+
+	most := mostAlso
+	if c.Verbose {
+		most = len(e.claims)
+	}
+	for _, sentence := range e.Also(most) {
+		c.out.WriteString(margin)
+		c.wrapped("And: "+plaintext.Line(sentence), len(margin))
+	}
+
 	if c.Verbose {
 		c.explainEntry(e)
 		return

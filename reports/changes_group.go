@@ -14,101 +14,116 @@ type trait struct {
 	// newError and oldError are the gist of an error that has appeared or gone.
 	newError, oldError         string
 	operation, cause, agedItem string
-	// inputs and cases are lists.
-	inputs, cases string
+	// write is an operation with another effect.
+	write     string
+	isAsNacos bool
+	// inputs, routes and answers are lists.
+	inputs, routes, answers string
 }
 
-// groupDifferences returns an entry for each trait that the differences of the checks have.
+// groupDifferences returns an entry for each probable cause of the differences.
 func groupDifferences(checks []CheckResult) (entries []entry) {
-	cases := differencesByCase(checks)
+	all := differencesOf(checks)
+	explain(all)
 
-	// A new check of the server also replaces other errors, and those cases belong to its entry.
-	isNewError := map[string]bool{}
-	for _, d := range slices.Concat(cases...) {
-		if a := d.answer(); d.Kind == ChangedBehaviour && a.Before.Class == AnswerSuccess && a.After.Class != AnswerNotFound && !a.IsOfCaller {
-			isNewError[a.After.gist()] = true
+	entryOf := map[*checkDifference]int{}
+	for i, leaders := range groupLeaders(filter(all, func(d *checkDifference) bool { return d.leader == nil })) {
+		entries = append(entries, newEntry(leaders))
+		for _, d := range leaders {
+			entryOf[d] = i
 		}
 	}
 
-	var narrow groups
-	for _, ofCase := range cases {
-		for i, d := range ofCase {
-			leader := leaderOf(i, ofCase)
-			d.follows = leader != i || d.answer().IsBlocked
-
-			t := ofCase[leader].trait(isNewError)
-			t.word = d.word()
-			narrow.add(t, d)
-		}
-	}
-
-	for _, all := range narrow.merged(narrow.byAccess).merged(narrow.byAgedItem).merged(byValuesOfCases).merged(byInputs).members {
-		slices.SortStableFunc(all, bestExampleFirst)
-		entries = append(entries, entry{Title: titleOf(all), Word: all[0].word(), impact: all[0].impact(), Differences: all})
+	for _, d := range filter(all, func(d *checkDifference) bool { return d.leader != nil }) {
+		e := &entries[entryOf[d.root()]]
+		e.Differences = append(e.Differences, d)
 	}
 	return entries
 }
 
-func differencesByCase(checks []CheckResult) [][]checkDifference {
-	var cases groups
+func differencesOf(checks []CheckResult) (all []*checkDifference) {
 	for _, c := range checks {
 		if c.Baseline == nil {
 			continue
 		}
 		for _, d := range c.Baseline.Differences {
-			cases.add(trait{cases: d.Case}, checkDifference{Difference: d, check: c.ID})
+			all = append(all, &checkDifference{Difference: d, check: c.ID})
 		}
 	}
-	return cases.members
+	return all
 }
 
-// leaderOf returns the index of the difference that explains another difference of its case, or else the same index. Other entries of a
-// list, or another body, explain the totals and the properties of that answer.
-func leaderOf(i int, ofCase []checkDifference) int {
-	at := slices.IndexFunc(ofCase, func(other checkDifference) bool {
-		a := other.answer()
-		isSameAnswer := other.Before == ofCase[i].Before && other.After == ofCase[i].After
-		return isSameAnswer && a.isAboutData() && (a.Part == PartEntries || a.isOfWholeBody())
-	})
-	if at < 0 {
-		return i
+func newEntry(leaders []*checkDifference) entry {
+	slices.SortStableFunc(leaders, bestExampleFirst)
+	first := leaders[0]
+
+	// Cases without their data say nothing new, if the entry has the failing step itself.
+	claims := claimsOf(filter(leaders, func(d *checkDifference) bool { return d.answer().IsBlocked == first.answer().IsBlocked }))
+	return entry{Title: claims[0].String(), Word: first.word(), impact: first.impact(), Differences: leaders, claims: claims}
+}
+
+// groupLeaders groups the differences that no other difference explains: first by their traits, and then by where they show.
+func groupLeaders(leaders []*checkDifference) [][]*checkDifference {
+	// A new check of the server also replaces other errors, and those cases belong to its entry. Likewise, other errors replace a lost check.
+	isNewError := map[string]bool{}
+	isLostError := map[[2]string]bool{}
+	for _, d := range leaders {
+		a := d.answer()
+		if a.After.Class == AnswerSuccess && a.Before.Class == AnswerRefusal {
+			isLostError[a.oldError()] = true
+		}
+		if d.Kind == ChangedBehaviour && a.Before.Class == AnswerSuccess && a.After.Class != AnswerNotFound && !a.IsOfCaller {
+			isNewError[cmp.Or(a.After.gist(), a.newStatus())] = true
+		}
 	}
-	return at
+
+	var narrow groups
+	for _, d := range leaders {
+		t := d.trait(isNewError, isLostError)
+		t.word = d.word()
+		narrow.add(t, d)
+	}
+	return narrow.merged(narrow.byAccess).merged(narrow.byAgedItem).merged(byWrite).merged(byRoutes).merged(byAnswers).merged(byInputs).members
 }
 
 // trait returns what other differences with the same cause in the server would have too. The branches go from the most telling fact
 // to the least.
-func (d Difference) trait(isNewError map[string]bool) trait {
+func (d *checkDifference) trait(isNewError map[string]bool, isLostError map[[2]string]bool) trait {
 	a := d.answer()
 	gist := a.After.gist()
 
 	switch impact := d.impact(); {
 	case d.Answer == nil:
-		return trait{cause: d.Cause}
-	case impact == accessRefused:
-		return trait{access: impactTitles[impact]}
-	case impact == accessAllowed && a.IsOfCaller:
+		return trait{cause: d.phraseWithoutAnswers().verb}
+	case (impact == accessRefused && a.IsOfCaller) || (impact == accessAllowed && (a.IsOfCaller || a.IsProtected)):
 		return trait{access: impactTitles[impact], operation: a.Operation}
-	case a.isAboutData() && (a.Part == PartStatus || a.Part == PartEntries || a.isOfWholeBody()):
+	case d.blamesWrite && a.isOfItems():
+		return trait{write: d.operation(), isAsNacos: a.IsAsNacos}
+	case a.isAboutData() && (a.Part == PartStatus || a.Part == PartEntries || a.Part == PartOrder || a.isOfWholeBody()):
 		return trait{operation: a.Operation}
 	case gist != "" && (isNewError[gist] || a.Before.Class == AnswerSuccess):
 		return trait{newError: gist}
-	case a.After.Class == AnswerSuccess && a.Before.gist() != "":
+	case (a.After.Class == AnswerSuccess || isLostError[a.oldError()]) && a.Before.gist() != "":
 		return trait{oldError: a.Before.gist()}
-	case a.Part == PartStatus && (a.Before.Class == AnswerSuccess || a.After.Class == AnswerSuccess):
+	case a.Part == PartStatus && (a.Before.Class == AnswerSuccess || a.After.Class == AnswerSuccess || isNewError[a.newStatus()]):
 		return trait{newError: string(a.After.Class), operation: a.Operation}
 	}
 	return trait{cause: d.Cause}
 }
 
+func (a AnswerChange) oldError() [2]string { return [2]string{a.Operation, a.Before.gist()} }
+
+// newStatus stands for an error without a text.
+func (a AnswerChange) newStatus() string { return a.Operation + " " + a.After.Value }
+
 // groups has differences by their trait, in the order in which the traits have come.
 type groups struct {
 	index   map[trait]int
 	traits  []trait
-	members [][]checkDifference
+	members [][]*checkDifference
 }
 
-func (g *groups) add(t trait, differences ...checkDifference) {
+func (g *groups) add(t trait, differences ...*checkDifference) {
 	if g.index == nil {
 		g.index = map[trait]int{}
 	}
@@ -121,7 +136,7 @@ func (g *groups) add(t trait, differences ...checkDifference) {
 }
 
 // merged joins the groups that get the same wider trait.
-func (g *groups) merged(widen func(trait, []checkDifference) trait) *groups {
+func (g *groups) merged(widen func(trait, []*checkDifference) trait) *groups {
 	var wider groups
 	for i, t := range g.traits {
 		shared := widen(t, g.members[i])
@@ -131,8 +146,8 @@ func (g *groups) merged(widen func(trait, []checkDifference) trait) *groups {
 	return &wider
 }
 
-// byAccess joins the operations that are now open, if they are too many for mistakes in single handlers.
-func (g *groups) byAccess(t trait, _ []checkDifference) trait {
+// byAccess joins the operations that are now open or closed, if they are too many for mistakes in single handlers.
+func (g *groups) byAccess(t trait, _ []*checkDifference) trait {
 	alike := slices.DeleteFunc(slices.Clone(g.traits), func(other trait) bool { return other.access != t.access })
 	if t.access != "" && len(alike) > mostNamed {
 		t.operation = ""
@@ -142,7 +157,7 @@ func (g *groups) byAccess(t trait, _ []checkDifference) trait {
 
 // byAgedItem joins what the reads of an item show, if fresh data does not show it. A change of several items goes to the item with the
 // most changes.
-func (g *groups) byAgedItem(t trait, all []checkDifference) trait {
+func (g *groups) byAgedItem(t trait, all []*checkDifference) trait {
 	if showsInFreshData(all) {
 		return t
 	}
@@ -157,31 +172,51 @@ func (g *groups) byAgedItem(t trait, all []checkDifference) trait {
 	return t
 }
 
-func showsInFreshData(all []checkDifference) bool {
-	return slices.ContainsFunc(all, func(d checkDifference) bool { return d.answer().AgedItem == "" })
+func showsInFreshData(all []*checkDifference) bool {
+	return slices.ContainsFunc(all, func(d *checkDifference) bool { return d.answer().AgedItem == "" })
 }
 
-func agedItemsOf(all []checkDifference) []string {
-	return valuesOf(all, func(d checkDifference) string { return d.answer().AgedItem })
+func agedItemsOf(all []*checkDifference) []string {
+	return valuesOf(all, func(d *checkDifference) string { return d.answer().AgedItem })
 }
 
-// byValuesOfCases joins the properties that have other values in exactly the same cases.
-func byValuesOfCases(t trait, all []checkDifference) trait {
-	if slices.ContainsFunc(all, func(d checkDifference) bool { return !d.isOtherValue() }) {
+// byWrite joins the changes that show only in the effect of one write.
+func byWrite(t trait, all []*checkDifference) trait {
+	write := all[0].operation()
+	if slices.ContainsFunc(all, func(d *checkDifference) bool { return !d.blamesWrite || d.operation() != write }) {
 		return t
 	}
-	return trait{cases: strings.Join(valuesOf(all, func(d checkDifference) string { return d.Case }), "\n")}
+	return trait{write: write, isAsNacos: t.isAsNacos}
+}
+
+// byRoutes joins the properties that exactly the same routes have lost or gained. Not every answer of a route has every property.
+func byRoutes(t trait, all []*checkDifference) trait {
+	isOther := func(d *checkDifference) bool {
+		return d.answer().form() != removedProperty && d.answer().form() != addedProperty
+	}
+	if t.agedItem != "" || slices.ContainsFunc(all, isOther) {
+		return t
+	}
+	return trait{routes: setOf(all, (*checkDifference).subject)}
+}
+
+// byAnswers joins the changes that appear in exactly the same answers. A change in only some of those answers has another cause.
+func byAnswers(t trait, all []*checkDifference) trait {
+	if all[0].Answer == nil || t.agedItem != "" {
+		return t
+	}
+	return trait{answers: setOf(all, func(d *checkDifference) string { return d.Case + " " + d.subject() })}
 }
 
 // byInputs joins the changes of data that show only if the same parameters have other values than the ordinary ones.
-func byInputs(t trait, all []checkDifference) trait {
+func byInputs(t trait, all []*checkDifference) trait {
 	if inputs := commonInputs(all); len(inputs) > 0 && all[0].answer().isAboutData() {
 		return trait{inputs: strings.Join(inputs, "\n")}
 	}
 	return t
 }
 
-func commonInputs(all []checkDifference) []string {
+func commonInputs(all []*checkDifference) []string {
 	common := slices.Clone(all[0].answer().Inputs)
 	for _, d := range all {
 		common = slices.DeleteFunc(common, func(input string) bool { return !slices.Contains(d.answer().Inputs, input) })
@@ -189,28 +224,35 @@ func commonInputs(all []checkDifference) []string {
 	return common
 }
 
-func (d Difference) isOtherValue() bool {
-	a := d.answer()
-	return a.Part == PartProperty && a.isAboutData() && !a.isOfWholeBody() && a.Before.Value != "" && a.After.Value != ""
-}
-
 // bestExampleFirst prefers the worst difference, and then the difference that is easiest to repeat and to understand.
-func bestExampleFirst(a, b checkDifference) int {
+func bestExampleFirst(a, b *checkDifference) int {
 	x, y := a.answer(), b.answer()
 	return cmp.Or(
-		falseFirst(a.follows, b.follows),
+		falseFirst(x.IsBlocked, y.IsBlocked),
 		cmp.Compare(a.impact(), b.impact()),
 		falseFirst(x.AgedItem != "", y.AgedItem != ""),
+		falseFirst(a.isIntermittent(), b.isIntermittent()),
 		falseFirst(!a.HasSetup, !b.HasSetup),
 		falseFirst(a.IsEffect, b.IsEffect),
 		falseFirst(a.needsGRPC(), b.needsGRPC()),
 		falseFirst(x.After.Status == 0, y.After.Status == 0),
 		falseFirst(!x.IsOrdinary, !y.IsOrdinary),
+		falseFirst(x.Part != PartOrder, y.Part != PartOrder), // another order puts other entries on a page
+		falseFirst(!x.isOfItems(), !y.isOfItems()),
 		cmp.Compare(len(a.Case), len(b.Case)))
 }
 
+func (d Difference) isIntermittent() bool {
+	return d.Attempts != nil && d.Attempts.Frequency.Shown < d.Attempts.Frequency.Of
+}
+
+// setOf returns the different values of a part of the differences as one text.
+func setOf(all []*checkDifference, part func(*checkDifference) string) string {
+	return strings.Join(slices.Sorted(slices.Values(inOrder(all, part))), "\n")
+}
+
 // valuesOf returns the different values of a part of the differences, the most frequent first, without the empty value.
-func valuesOf(all []checkDifference, part func(checkDifference) string) []string {
+func valuesOf(all []*checkDifference, part func(*checkDifference) string) []string {
 	counts := map[string]int{}
 	for _, d := range all {
 		counts[part(d)]++

@@ -24,8 +24,9 @@ func newStatus(operation string, before, after AnswerSide) Difference {
 	}
 }
 
+// lostProperty has a route of its own.
 func lostProperty(name string) Difference {
-	d := newStatus("read", success, AnswerSide{Status: 200, Class: AnswerSuccess})
+	d := newStatus(name, success, AnswerSide{Status: 200, Class: AnswerSuccess})
 	d.Cause = name + " is gone"
 	d.Answer.Part = PartProperty
 	d.Answer.Path = name
@@ -79,13 +80,13 @@ func TestChangesAreGroupedAndTheWorstComeFirst(t *testing.T) {
 		lines = append(lines, e.Title+": "+e.Extent())
 	}
 	NewWithT(t).Expect(lines).To(Equal([]string{
-		"The server no longer forbids open: 1 case of 1 route",
-		"The server now forbids closed for some users: 1 case of 1 route",
-		"weight is gone in read: 1 case of 1 route",
-		"The status 200 became 500 for publish (disk is full): 2 cases of 1 route, and 1 check",
-		"The status 200 became 400 for a, b (Param is illegal): 2 cases of 2 routes",
+		"GET /open is now allowed in some cases (before: `no token`): 1 case of 1 route",
+		"GET /closed is now forbidden for some callers: 1 case of 1 route",
+		"GET /weight no longer returns weight in some cases: 1 case of 1 route",
+		"GET /publish answers 500 instead of 200 in some cases (`disk is full`): 2 cases of 1 route, and 1 check",
+		"GET /a answers 400 instead of 200 in some cases (`Param is illegal`): 2 cases of 2 routes",
 		"other-answer: 1 check, code wrong-body",
-		"The status 500 became 400 for mild (ip is missing): 1 case of 1 route",
+		"GET /mild answers 400 instead of 500 in some cases (`ip is missing`): 1 case of 1 route",
 	}))
 }
 
@@ -98,7 +99,8 @@ func TestAgedItemHasOnlyTheChangesThatFreshDataLacks(t *testing.T) {
 	}
 
 	NewWithT(t).Expect(Assemble(gateLog(all...)).Findings).To(ConsistOf(
-		HaveField("Title", "port is gone in read"), HaveField("Title", "Over time (service): selector is gone")))
+		HaveField("Title", "GET /port no longer returns port in some cases"),
+		HaveField("Title", "GET /selector no longer returns selector over time (service)")))
 }
 
 func TestEachReportHasEveryFailingChangeAsText(t *testing.T) {

@@ -11,33 +11,27 @@ import (
 func gateMarkdown(run *Run) string {
 	parts, harmless := partsOf(run.changes())
 
-	var b strings.Builder
-	fmt.Fprintf(&b, "### %s: %s\n\n", run.title(plaintext.Code), run.Conclusion())
-	if needsOverview(parts) {
-		b.WriteString("| kind | entries | the first of them |\n|---|--:|---|\n")
-		for _, p := range parts {
-			fmt.Fprintf(&b, "| %s | %d | %s |\n", p.Title, len(p.Entries), cell(plaintext.Cut(p.Entries[0].Title, longestTitle)))
-		}
-		b.WriteString("\n")
-	}
-
-	for _, s := range append(run.gateSummaries(), run.statements(StatementWarning)...) {
-		b.WriteString(plaintext.Code(s.Text) + "\n\n" + folded("Which", s.attached()))
-	}
-	fmt.Fprintf(&b, "%s, on release line %s.\n\n", run.counts(), plaintext.Code(run.Line))
-	b.WriteString(paragraphs(run.doubts()))
+	start := "### " + run.gateVerdict() + "\n\n" + paragraphs(run.doubts())
 
 	var titles []string
 	for _, e := range harmless {
 		titles = append(titles, e.Word+": "+e.Title)
 	}
-	ending := folded(impactTitles[noImpact], titles) + paragraphs(run.gateNotes()) + "Tested with " + plaintext.Code(run.Tool.Title()) + ".\n"
 
-	room := mostMarkdown - b.Len() - len(ending) - len(partsMarkdown(run, parts, 0))
-	return b.String() + partsMarkdown(run, parts, room) + ending
+	var end strings.Builder
+	end.WriteString(folded(impactTitles[noImpact], titles))
+	end.WriteString("#### What was tested\n\n")
+	fmt.Fprintf(&end, "%s, on release line %s: %s.\n\n", plaintext.Code(run.Target.title()), prose(run.Line), run.counts())
+	for _, s := range run.gateStatements() {
+		end.WriteString(prose(s.Text) + "\n\n" + folded("Which", s.attached()))
+	}
+	end.WriteString(paragraphs(run.gateNotes()) + "Tested with " + plaintext.Code(run.Tool.Title()) + ".\n")
+
+	room := mostMarkdown - len(start) - end.Len() - len(partsMarkdown(run, parts, 0))
+	return start + partsMarkdown(run, parts, room) + end.String()
 }
 
-const longestTitle = 200
+const longestTitle = 300
 
 // partsMarkdown gives details to as many entries as fit into a number of bytes.
 func partsMarkdown(run *Run, parts []part, room int) string {
@@ -50,7 +44,10 @@ func partsMarkdown(run *Run, parts []part, room int) string {
 		fmt.Fprintf(&b, "#### %s\n\n", p.Title)
 		for _, e := range p.Entries {
 			// A backslash keeps the line from being a list item, whose details would have to be indented.
-			fmt.Fprintf(&b, "%d\\. %s (%s)\n\n", e.Number, plaintext.Code(plaintext.Cut(e.Title, longestTitle)), plaintext.Code(e.Extent()))
+			fmt.Fprintf(&b, "%d\\. %s (%s)\n\n", e.Number, prose(plaintext.Cut(e.Title, longestTitle)), prose(e.Extent()))
+			for _, sentence := range e.Also(mostAlso) {
+				fmt.Fprintf(&b, "And: %s\n\n", prose(plaintext.Cut(sentence, longestTitle)))
+			}
 
 			details := e.markdown(run)
 			room -= len(details)
@@ -62,7 +59,7 @@ func partsMarkdown(run *Run, parts []part, room int) string {
 
 	fmt.Fprintf(&b, "To accept changes, add %s to the command of the run. %s\n\n", plaintext.Code(run.acceptFlag()), afterAccepting)
 	fmt.Fprintf(&b, "A request needs its set-up first: %s has the whole script, and the details of every change. %s\n\n",
-		HTMLFile, plaintext.Code(scriptVariables))
+		HTMLFile, prose(scriptVariables))
 	return b.String()
 }
 
@@ -91,12 +88,17 @@ func (e entry) markdown(run *Run) string {
 			fmt.Fprintf(&b, "- %s: %s\n", label, plaintext.Code(text))
 		}
 	}
+	if causes := e.Causes(); len(causes) > 1 {
+		fmt.Fprintf(&b, "- Includes: %s\n", prose(plaintext.Cut(strings.Join(causes, "; "), longestCommand)))
+	}
 	item("Routes", plaintext.List(e.Routes(), ", ", mostListed))
 	item("Checks", plaintext.List(idsOf(e.Checks), ", ", mostListed))
 	item("To repeat it", e.Again(run))
 	if command := e.Accept(run); e.Fails() && len(command) <= longestCommand {
 		item("To accept it", command)
-		item("Warning", e.AlsoAccepted())
+		if warning := e.AlsoAccepted(); warning != "" {
+			fmt.Fprintf(&b, "- Warning: %s\n", warning)
+		}
 	}
 	item(beforeVarying, e.Varying())
 	return b.String() + "</details>\n\n"
@@ -113,7 +115,7 @@ func folded(title string, items []string) string {
 func paragraphs(texts []string) string {
 	var b strings.Builder
 	for _, text := range texts {
-		b.WriteString(plaintext.Code(text) + "\n\n")
+		b.WriteString(prose(text) + "\n\n")
 	}
 	return b.String()
 }

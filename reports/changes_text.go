@@ -27,49 +27,6 @@ func (d Difference) word() string {
 	return differenceWords[d.Kind]
 }
 
-// titleOf says what some differences have in common. The first of them is the example.
-func titleOf(all []checkDifference) string {
-	first := all[0]
-	a := first.answer()
-	alike := slices.DeleteFunc(slices.Clone(all), func(d checkDifference) bool { return d.follows != first.follows })
-	causes := valuesOf(alike, func(d checkDifference) string { return d.Cause })
-	properties := valuesOf(alike, func(d checkDifference) string { return d.answer().Property })
-
-	others := valuesOf(alike, func(d checkDifference) string { return d.answer().Operation })
-	others = slices.DeleteFunc(others, func(name string) bool { return name == a.Operation })
-	operations := plaintext.List(append([]string{a.Operation}, others...), ", ", 2)
-
-	switch {
-	case first.Answer == nil || a.IsBlocked:
-		return first.Cause
-	case !showsInFreshData(all):
-		return fmt.Sprintf("Over time (%s): %s", a.AgedItem, first.Cause)
-	case first.impact() == accessAllowed:
-		return "The server no longer forbids " + operations
-	case first.impact() == accessRefused:
-		return "The server now forbids " + operations + " for some users"
-	case len(causes) > 1 && !slices.ContainsFunc(alike, func(d checkDifference) bool { return !d.isOtherValue() }):
-		return fmt.Sprintf("The properties %s have other values in %s", plaintext.List(properties, ", ", mostNamed), operations)
-	case len(causes) > 1 && a.isAboutData() && len(commonInputs(all)) > 0:
-		return fmt.Sprintf("The data differs in %s for some values of %s", operations, joinWithAnd(commonInputs(all)))
-	case a.Part == PartStatus:
-		return fmt.Sprintf("The %s %s became %s for %s%s", a.subject(), a.Before.Value, a.After.Value, operations, commonError(alike))
-	case a.Part == PartProperty && !a.isOfWholeBody():
-		return first.Cause + " in " + operations
-	}
-	return first.Cause
-}
-
-// commonError returns the end of a title with the error that all new answers have, or "".
-func commonError(all []checkDifference) string {
-	const longest = 40
-	gists := valuesOf(all, func(d checkDifference) string { return d.answer().After.gist() })
-	if len(gists) != 1 {
-		return ""
-	}
-	return " (" + plaintext.Cut(gists[0], longest) + ")"
-}
-
 // subject names the changed part of the answer.
 func (a AnswerChange) subject() string {
 	switch a.Part {
@@ -103,9 +60,13 @@ func partsOf(entries []entry) (parts []part, harmless []entry) {
 	return parts, nil
 }
 
-// needsOverview reports whether a part begins below the first screen.
-func needsOverview(parts []part) bool {
-	return len(parts) > 0 && parts[len(parts)-1].Entries[0].Number > mostProblems
+// gateVerdict returns the first line of the page and the summary: "Failed: 7 changes".
+// A run without a verdict must not say that nothing has changed.
+func (r *Run) gateVerdict() string {
+	if r.Exit != ExitExpected && !slices.ContainsFunc(r.changes(), entry.Fails) {
+		return capitalize(r.Conclusion()) + ": " + ExitMeaning(r.Exit)
+	}
+	return capitalize(r.Conclusion()) + ": " + r.countChanges()
 }
 
 func (r *Run) countChanges() string {
@@ -131,22 +92,22 @@ func (r *Run) countChanges() string {
 
 // Routes returns the routes of the cases, the most frequent first.
 func (e entry) Routes() []string {
-	return valuesOf(e.Differences, func(d checkDifference) string { return d.Route })
+	return valuesOf(e.Differences, func(d *checkDifference) string { return d.Route })
 }
 
 // Causes returns the names that the differences have in an expectations file.
 func (e entry) Causes() []string {
-	return valuesOf(e.Differences, func(d checkDifference) string { return d.Cause })
+	return valuesOf(e.Differences, func(d *checkDifference) string { return d.Cause })
 }
 
 // checkIDs returns all checks of the entry.
 func (e entry) checkIDs() []string {
-	return append(valuesOf(e.Differences, func(d checkDifference) string { return d.check }), idsOf(e.Checks)...)
+	return append(valuesOf(e.Differences, func(d *checkDifference) string { return d.check }), idsOf(e.Checks)...)
 }
 
 // Extent says how much the entry concerns: "31 cases of 2 routes, and 3 checks".
 func (e entry) Extent() string {
-	cases := valuesOf(e.Differences, func(d checkDifference) string { return d.Case })
+	cases := valuesOf(e.Differences, func(d *checkDifference) string { return d.Case })
 	switch {
 	case len(cases) == 0:
 		return Problem{Checks: e.Checks}.extent() + e.Checks[0].codeSuffix()
@@ -213,9 +174,20 @@ func (e entry) Case() string {
 
 	d := e.Differences[0]
 	if d.IsEffect && d.Answer != nil {
-		return d.Case + ", then " + d.Answer.Operation
+		return d.Case + ", then " + cmp.Or(d.Answer.Route, d.Answer.Operation)
 	}
 	return d.Case
+}
+
+// UnusualCase returns a short name of the example without its route, and "" for the ordinary request.
+func (e entry) UnusualCase() string {
+	const longest = 40
+	if e.answer().IsOrdinary {
+		return ""
+	}
+
+	_, name, _ := strings.Cut(e.Differences[0].Case, " ")
+	return plaintext.Cut(name, longest)
 }
 
 // Proof returns what the example shows, in about as many characters as the width.
@@ -325,7 +297,7 @@ func (d Difference) needsGRPC() bool {
 
 // Script returns the lines of a shell script that repeats a case with its set-up, or none.
 func (e entry) Script() []string {
-	at := slices.IndexFunc(e.Differences, func(d checkDifference) bool { return d.HasSetup })
+	at := slices.IndexFunc(e.Differences, func(d *checkDifference) bool { return d.HasSetup })
 	if at < 0 {
 		return nil
 	}

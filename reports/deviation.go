@@ -23,6 +23,20 @@ type Deviation struct {
 	Text string `json:"text"`
 	// Blocks is true if the step only prepares or observes what the check is about.
 	Blocks bool `json:"blocks,omitempty"`
+	// AfterWrite is the route of the last write to the examined data, as in AnswerChange.Request. Only a symptom has it.
+	AfterWrite string `json:"afterWrite,omitempty"`
+	// Consequence is what the check has found later, if the deviation is a cause at an earlier step.
+	Consequence *Consequence `json:"consequence,omitempty"`
+	// FormerKind is the kind that releases up to 0.7.0 have found, if it differs. Their excuses name that kind.
+	FormerKind DeviationKind `json:"formerKind,omitempty"`
+}
+
+// Consequence describes the step at which the assertion of a check has failed. Its fields are as in Deviation.
+type Consequence struct {
+	Kind       DeviationKind `json:"kind"`
+	Route      string        `json:"route,omitempty"`
+	Text       string        `json:"text"`
+	AfterWrite string        `json:"afterWrite,omitempty"`
 }
 
 // DeviationKind is the way in which a step differs from Nacos.

@@ -40,7 +40,7 @@ func (e Expectation) allows(c CheckResult, s Symptom) bool {
 		return false
 	case known.Code != "" && known.Code != s.Code && known.Code != s.Cause:
 		return false
-	case known.Case != "" && known.Case != s.Case && known.Case != s.narrowestCase():
+	case known.Case != "" && known.Case != s.Case && known.Case != s.narrowestCase() && known.Case != c.formerCaseOf(s):
 		return false
 	case known.Percent > 0 && s.Total > 0 && 100*s.Count > known.Percent*s.Total:
 		return false
@@ -48,6 +48,16 @@ func (e Expectation) allows(c CheckResult, s Symptom) bool {
 		return true
 	}
 	return s.Count <= known.Limit && s.Count != s.Total
+}
+
+// formerCaseOf returns the case that releases up to 0.7.0 have given a symptom, or "" if it has not changed.
+func (c CheckResult) formerCaseOf(s Symptom) string {
+	if c.Deviation == nil || c.Deviation.FormerKind == "" || s.Case != (Result{Deviation: c.Deviation}).caseOfDeviation() {
+		return ""
+	}
+
+	s.Case = string(c.Deviation.FormerKind)
+	return s.narrowestCase()
 }
 
 func (e Expectation) hasVerdict(v Verdict) bool {

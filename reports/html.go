@@ -22,11 +22,11 @@ var (
 	reportContent = template.Must(template.New("report").Funcs(template.FuncMap{
 		"outcome": func(c CheckResult) string { return strings.ToLower(outcomeWord(c)) },
 		"finding": func(c CheckResult) string { return strings.ToLower(findingWord(c)) },
-		"items":   Problem.items, "headline": CheckResult.title,
+		"items":   Problem.items, "server": Target.title, "headline": CheckResult.title,
 		"found": actualText, "known": expectationReason,
 		"drawings": drawingsOf, "legend": (*Overview).legend, "quietLanes": (*Overview).quietLanes,
 		"groups": tally.groups, "shown": tally.shown, "extent": Problem.extent, "beforeVarying": func() string { return beforeVarying },
-		"codeSuffix": CheckResult.codeSuffix, "needsOverview": needsOverview, "afterAccepting": func() string { return afterAccepting },
+		"codeSuffix": CheckResult.codeSuffix, "afterAccepting": func() string { return afterAccepting },
 		"firstLine": CheckResult.proof, "capitalize": capitalize, "testClientsNote": func() string { return testClientsNote },
 	}).Parse(reportTemplate))
 )
@@ -61,8 +61,14 @@ func WriteHTML(w io.Writer, run *Run) error {
 	problems := run.Problems()
 	changes, harmless := partsOf(run.changes())
 	worst := min(mostOpen, len(problems))
+
+	title := run.title(strings.TrimSpace) + ": " + run.Conclusion()
+	if run.Baseline != nil {
+		title = run.gateVerdict()
+	}
+
 	return page.Page{
-		Title:   run.title(strings.TrimSpace) + ": " + run.Conclusion(),
+		Title:   title,
 		Content: reportContent, Script: reportScript,
 		Data: reportPage{
 			Run: run, Counts: run.counts(), LeftOut: run.leftOut(), AreaName: run.Kind.areaName(), Doubts: run.doubts(),

@@ -11,7 +11,7 @@ import (
 // mostMarkdown is the size of a summary in bytes. Comments on GitHub have at most 65,536 characters, summaries of jobs 1 MiB.
 const mostMarkdown = 60_000
 
-// WriteMarkdown writes a summary for a pull request or the page of a CI job. All texts of the run are code, so that none is a link,
+// WriteMarkdown writes a summary for a pull request or the page of a CI job. No text of the run can become a link,
 // HTML or the name of a user.
 func WriteMarkdown(w io.Writer, run *Run) error {
 	if run.Baseline != nil {
@@ -53,7 +53,7 @@ func statementsMarkdown(all []Statement) string {
 			s = Statement{Text: s.shortNote()}
 		}
 
-		fmt.Fprintf(&b, "%s\n", plaintext.Code(s.Text))
+		fmt.Fprintf(&b, "%s\n", prose(s.Text))
 		for _, detail := range s.attached() {
 			fmt.Fprintf(&b, "- %s\n", plaintext.Code(detail))
 		}
@@ -70,12 +70,12 @@ func upgradeMarkdown(run *Run) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s\n\n", run.occasion())
 	if shown := run.Upgrade.Shown; shown != "" {
-		fmt.Fprintf(&b, "Shown: %s\n\n", plaintext.Code(shown))
+		fmt.Fprintf(&b, "Shown: %s\n\n", prose(shown))
 	}
 
 	b.WriteString("What to do next:\n")
 	for _, step := range run.Upgrade.Next {
-		fmt.Fprintf(&b, "- %s\n", plaintext.Code(step.Text))
+		fmt.Fprintf(&b, "- %s\n", prose(step.Text))
 		if step.Command != "" {
 			fmt.Fprintf(&b, "  - %s\n", plaintext.Code(step.Command))
 		}
@@ -91,7 +91,7 @@ func defectsMarkdown(run *Run) string {
 	var b strings.Builder
 	b.WriteString("<details><summary>" + knownDefectsTitle + "</summary>\n\n")
 	for _, defect := range defects {
-		fmt.Fprintf(&b, "- %s\n", plaintext.Code(defect))
+		fmt.Fprintf(&b, "- %s\n", prose(defect))
 	}
 	return b.String() + "</details>\n\n"
 }
@@ -112,7 +112,7 @@ func areasMarkdown(run *Run) string {
 		b.WriteString("\n")
 	}
 	if leftOut := run.leftOut(); leftOut != "" {
-		fmt.Fprintf(&b, "\n%s\n", plaintext.Code(leftOut))
+		fmt.Fprintf(&b, "\n%s\n", prose(leftOut))
 	}
 	return b.String() + "\n"
 }
@@ -124,7 +124,7 @@ func problemMarkdown(run *Run, p Problem) string {
 	var b strings.Builder
 	first := p.Checks[0]
 	const longest = 500
-	fmt.Fprintf(&b, "1. %s %s (%s, %s)\n", plaintext.Code(findingWord(first)), plaintext.Code(plaintext.Cut(p.Title, longest)),
+	fmt.Fprintf(&b, "1. %s %s (%s, %s)\n", plaintext.Code(findingWord(first)), prose(plaintext.Cut(p.Title, longest)),
 		plaintext.Code(string(first.Level)), p.extent())
 	b.WriteString("   <details><summary>Details</summary>\n\n")
 	fmt.Fprintf(&b, "   Found: %s\n\n", plaintext.Code(plaintext.Cut(first.proof(), longest)))
@@ -150,7 +150,7 @@ func listMarkdown(title string, items []string) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "   %s:\n", title)
 	for _, item := range items[:min(most, len(items))] {
-		fmt.Fprintf(&b, "   - %s\n", plaintext.Code(plaintext.Cut(item, longest)))
+		fmt.Fprintf(&b, "   - %s\n", prose(plaintext.Cut(item, longest)))
 	}
 	if others := len(items) - most; others > 0 {
 		fmt.Fprintf(&b, "   - and %d more\n", others)

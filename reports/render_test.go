@@ -180,7 +180,7 @@ func TestNumbersAddUp(t *testing.T) {
 	NewWithT(t).Expect(rendered(t, "summary.md", sample())).To(And(
 		ContainSubstring("2 of 8 checks passed, 1 failed, 2 not examined, 1 known failure, 1 inconclusive, 1 not evaluated"),
 		ContainSubstring("| `heartbeat` | 6 | 2 | 1 |  | 1 | 1 | 1 |\n| `lifecycle` | 2 |  |  | 2 |  |  |  |\n| `total` | 8 | 2 | 1 | 2 | 1 | 1 | 1 |\n"),
-		ContainSubstring("Checks left out: 2 without --all, 1 declared as unsupported, 1 not applicable.")))
+		ContainSubstring("Checks left out: 2 without `--all`, 1 declared as unsupported, 1 not applicable.")))
 }
 
 func TestPageLeavesOutWhatWasNotSelected(t *testing.T) {

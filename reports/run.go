@@ -133,6 +133,8 @@ type CheckResult struct {
 	Deviation *Deviation `json:"deviation,omitempty"`
 	// Symptoms are all the ways in which the check has not passed. They are absent if the code and the deviation say everything.
 	Symptoms []Symptom `json:"symptoms,omitempty"`
+	// BaselineSymptoms are the ways in which a check with an unexpected result has failed in the baseline.
+	BaselineSymptoms []Symptom `json:"baselineSymptoms,omitempty"`
 	// Baseline has what differs from the baseline. It is absent without one.
 	Baseline *BaselineComparison `json:"baseline,omitempty"`
 	// Obstacle is what has kept the check from passing or failing, if the code does not say that.

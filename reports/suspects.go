@@ -67,27 +67,39 @@ type Attempts struct {
 	MayVary bool `json:"mayVary,omitempty"`
 }
 
-// FailingEntry is a line in the list of changes that fails the run. Each difference names its check, and the best example comes first.
+// FailingEntry is one thing that the list of changes says, and that fails the run. Any of its members proves it.
+// Each difference names its check, and the best example comes first.
 type FailingEntry struct {
 	Differences []Difference
 	Checks      []CheckResult
 }
 
-// FailingEntries returns the changes since the baseline that fail the run, grouped by their probable causes.
+// FailingEntries returns the changes since the baseline that fail the run. A title with several properties or routes gives several
+// results. What only follows from another change is left out, until that change is cleared or accepted.
 func (r *Run) FailingEntries() (all []FailingEntry) {
 	for _, e := range r.changes() {
 		if !e.Fails() {
 			continue
 		}
 
-		failing := FailingEntry{Checks: e.Checks}
-		for _, d := range e.Differences {
-			d.Check = d.check
-			failing.Differences = append(failing.Differences, d.Difference)
+		if len(e.claims) == 0 {
+			all = append(all, FailingEntry{Checks: e.Checks})
 		}
-		all = append(all, failing)
+		for _, c := range e.claims {
+			for _, part := range c.parts() {
+				all = append(all, failingEntryOf(part))
+			}
+		}
 	}
 	return all
+}
+
+func failingEntryOf(differences []*checkDifference) (failing FailingEntry) {
+	for _, d := range differences {
+		d.Check = d.check
+		failing.Differences = append(failing.Differences, d.Difference)
+	}
+	return failing
 }
 
 // ShowsOpenAccess reports whether the check has failed because the server has carried out a forbidden request.

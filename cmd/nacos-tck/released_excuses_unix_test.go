@@ -28,7 +28,7 @@ func TestReleasedBaselineExcusesItsFailureAndAcceptedChanges(t *testing.T) {
 		}
 
 		expectOutput(t, gate(), reports.ExitExpected, "1 known failure")
-		expectOutput(t, gate("--line", "1.4"), reports.ExitFailed, "The status 400 became 500")
+		expectOutput(t, gate("--line", "1.4"), reports.ExitFailed, "answers 500 instead of 400")
 		expectOutput(t, gate("--line", "1.4", "--expectations", filepath.Join(dir, "accepted.yaml")), reports.ExitExpected, "PASSED")
 	})
 }

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -43,8 +44,15 @@ const bySetting = "setting"
 
 // NotApplicable returns the error of a scenario which has found a permitted setting that its requirements do not hold for.
 func NotApplicable(format string, args ...any) error {
-	return &untestableError{outcome: reports.OutcomeUntestable, code: bySetting, error: fmt.Errorf(format, args...)}
+	err := &untestableError{outcome: reports.OutcomeUntestable, code: bySetting, error: fmt.Errorf(format, args...)}
+	if errors.Is(err, ErrOpenAPI) {
+		err.code = string(reports.ObstacleOpenAPI)
+	}
+	return err
 }
+
+// ErrOpenAPI is an argument of NotApplicable, for %w. A run with a baseline reports it as a change of access.
+var ErrOpenAPI = errors.New("authentication is off")
 
 // untestableError is an error with its outcome for the scenario.
 type untestableError struct {

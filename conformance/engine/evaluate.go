@@ -168,6 +168,8 @@ func (b *evaluation) incompleteResult(c Check, timeline string) (reports.Result,
 		return reports.Result{}, false
 	case end.Code == bySetting:
 		return reports.Result{Verdict: reports.Inapplicable, Code: end.Code, Reason: end.Reason}, true
+	case end.Code == string(reports.ObstacleOpenAPI):
+		return reports.Result{Verdict: reports.Inapplicable, Code: bySetting, Reason: end.Reason, Obstacle: reports.ObstacleOpenAPI}, true
 	case verdict == "":
 		return reports.Result{Verdict: reports.HarnessError, Code: "log",
 			Reason: fmt.Sprintf("scenario %s ended as %q, which is not a known outcome", timeline, end.Outcome)}, true

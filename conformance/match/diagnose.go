@@ -23,15 +23,30 @@ const (
 // error, which the scenario may have provoked, and that before the mere description of the examined answer.
 func Diagnose(f engine.Failure) (engine.Diagnosis, bool) {
 	d := newDiagnosis(f)
+	found, isFound := d.diagnose()
+
+	// The checks can read instances in a list with another name, so that name must not hide what they have found.
+	if found.Kind == reports.MissingProperty {
+		d.acceptsOtherLists = true
+		if other, hasOther := d.diagnose(); hasOther && other.Text != found.Text {
+			other.FormerKind = found.Kind
+			return other, true
+		}
+	}
+	return found, isFound
+}
+
+func (d diagnosis) diagnose() (engine.Diagnosis, bool) {
 	for _, search := range []func(Answer) (reports.Deviation, bool){d.missingIn, d.refusalIn} {
 		for _, step := range d.stepsUpToFailure() {
 			if found, is := search(step); is {
+				found.Consequence = d.consequenceOf(step)
 				return engine.Diagnosis{Deviation: found, Event: step.Event.Ref()}, true
 			}
 		}
 	}
 	found, is := d.wrongSuccess()
-	if !is && f.Result.Verdict == reports.Fail {
+	if !is && d.Result.Verdict == reports.Fail {
 		found, is = d.symptom()
 	}
 	return engine.Diagnosis{Deviation: found, Event: d.examined.Event.Ref()}, is
@@ -48,6 +63,8 @@ type diagnosis struct {
 	steps []Answer
 	// examined is the last event of the evidence. For an untestable check it is the last request of the scenario.
 	examined Answer
+	// acceptsOtherLists is true if instances over v3 may be in any list that the checks can read.
+	acceptsOtherLists bool
 }
 
 func newDiagnosis(f engine.Failure) diagnosis {
@@ -122,9 +139,9 @@ func (d diagnosis) missingIn(step Answer) (reports.Deviation, bool) {
 		name = d.lackedByExamined()
 	case step.isError():
 	case step.Event.Name == d.examined.Event.Name: // an earlier one of the same series
-		name = cmp.Or(unreadableWithout(step), d.lackedForExpectation(step))
+		name = cmp.Or(d.unreadableWithout(step), d.lackedForExpectation(step))
 	case !step.isWrite():
-		name = unreadableWithout(step)
+		name = d.unreadableWithout(step)
 	}
 	if name == "" {
 		return reports.Deviation{}, false

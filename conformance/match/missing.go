@@ -80,11 +80,19 @@ func missingProperty(x Answer, name string) reports.Deviation {
 	if !x.isExchange() {
 		return deviation(reports.MissingProperty, x, "Messages of the server", "lack the property "+quote(name))
 	}
+	if isPlainArray(x, name) {
+		return deviation(reports.MissingProperty, x, x.request.operation().name, "are answered without an array in `data`")
+	}
 	return deviation(reports.MissingProperty, x, x.request.operation().name, "are answered without the property "+quote(name))
 }
 
+// isPlainArray reports whether only api.Answer.Content has the property. Over v3, the instances are the data itself.
+func isPlainArray(x Answer, name string) bool {
+	return name == "hosts" && strings.Contains(x.request.route(), "/v3/")
+}
+
 // unreadableWithout returns a property that the answer lacks and without which no client can use it, or "".
-func unreadableWithout(x Answer) string {
+func (d diagnosis) unreadableWithout(x Answer) string {
 	object := x.JSON()
 	if object == nil || x.isError() || x.request.route() == "" {
 		return ""
@@ -93,7 +101,10 @@ func unreadableWithout(x Answer) string {
 		return "resultCode"
 	}
 	if carries := x.request.operation().carries; carries != "" && x.Content()[carries] == nil {
+		_, hasInstances := x.Hosts()
 		switch {
+		case d.acceptsOtherLists && hasInstances && isPlainArray(x, carries):
+			return ""
 		case x.API.HasCodes && object["data"] == nil:
 			return "data"
 		case x.Status == 0 && carries == "hosts" && object["serviceInfo"] == nil:
@@ -127,7 +138,7 @@ func (d diagnosis) lackedByExamined() string {
 	case x.isError() != d.isProvoked(x): // the outcome is wrong, so that other properties are no surprise
 		return lackedByEnvelope(x)
 	}
-	return cmp.Or(lackedByEnvelope(x), unreadableWithout(x), d.verdict.property, d.lackedForExpectation(x))
+	return cmp.Or(lackedByEnvelope(x), d.unreadableWithout(x), d.verdict.property, d.lackedForExpectation(x))
 }
 
 // lackedByEnvelope returns the property that is missing in {"code", "message", "data"} of v2 and v3 or in an error over gRPC, or "".

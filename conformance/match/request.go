@@ -33,6 +33,24 @@ func (r request) route() string {
 	return r.method + " " + cmp.Or(apiPath.FindString(path), path)
 }
 
+// instanceUse matches the property that tells registrations from deregistrations over gRPC.
+var instanceUse = regexp.MustCompile(`"type":"((?:de)?registerInstance)"`)
+
+// routeWithUse returns the route as reports.AnswerChange.Request has it.
+func (r request) routeWithUse() string {
+	if use := instanceUse.FindStringSubmatch(r.body); use != nil {
+		return r.route() + " (type=" + use[1] + ")"
+	}
+	return r.route()
+}
+
+var watchingRoute = regexp.MustCompile(`(?i)subscribe|listen|watch`)
+
+// storesData is false for a write that only watches data, keeps it alive, or names none.
+func (r request) storesData() bool {
+	return len(r.names()) > 0 && !watchingRoute.MatchString(r.route()) && r.operation().name != heartbeats
+}
+
 // parameter returns a parameter of the query or the form.
 func (r request) parameter(name string) string {
 	_, query, _ := strings.Cut(r.url, "?")

@@ -20,7 +20,32 @@ func (d diagnosis) symptom() (reports.Deviation, bool) {
 	}
 	found := deviation(kind, d.examined, "", text)
 	found.Blocks = kind == reports.MissingEntry && d.isPrecondition()
+	found.AfterWrite = d.lastWrite()
 	return found, true
+}
+
+// consequenceOf returns the symptom of a failure whose cause is an earlier step, or nil.
+func (d diagnosis) consequenceOf(cause Answer) *reports.Consequence {
+	if d.isExamined(cause) || d.Result.Verdict != reports.Fail {
+		return nil
+	}
+
+	s, isFound := d.symptom()
+	if !isFound {
+		return nil
+	}
+	return &reports.Consequence{Kind: s.Kind, Route: s.Route, Text: s.Text, AfterWrite: s.AfterWrite}
+}
+
+// lastWrite returns the route of the last acknowledged write to the examined data, or "".
+func (d diagnosis) lastWrite() string {
+	for _, step := range slices.Backward(d.steps) {
+		isEarlier := step.Event.Timeline == d.examined.Event.Timeline && step.Event.Seq <= d.examined.Event.Seq
+		if isEarlier && step.isWrite() && !step.isError() && step.request.storesData() && d.concernsExamined(step) {
+			return step.request.routeWithUse()
+		}
+	}
+	return ""
 }
 
 func (d diagnosis) describe() (reports.DeviationKind, string) {

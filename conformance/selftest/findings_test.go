@@ -297,3 +297,20 @@ func requestsOf(log *reports.Log) []string {
 	}))
 	return once.(func() []string)()
 }
+
+// Over v3, the instances are the data itself.
+func TestAWrappedListHidesNoOtherFailure(t *testing.T) {
+	const check = "naming.lifecycle.default-ephemeral.v3"
+	rewrite := func(old, replacement string) behaviour.Rewrite {
+		return behaviour.Rewrite{When: overHTTP("", "GET /ns/instance/list"), InResponse: true, Old: old, New: replacement}
+	}
+
+	unreadable := rewrite(`"data":(\[.*\])`, `"data":{"other":$1}`)
+	checkFindings(t, runWith(t, lineWithV3, check, unreadable), "without an array in `data`")
+
+	persistent := rewrite(`"data":(\[.*)"ephemeral":true(.*\])`, `"data":{"list":${1}"ephemeral":false${2}}`)
+	found := runWith(t, lineWithV3, check, persistent).Problems()[0].Checks[0].Deviation
+	if found.Kind != reports.WrongContent || found.FormerKind != reports.MissingProperty {
+		t.Errorf("expected wrong content that earlier excuses cover, found %+v", found)
+	}
+}

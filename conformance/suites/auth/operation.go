@@ -183,12 +183,13 @@ func tableChecks(v *api.Version, callers []caller, effectVariant string) []suite
 func inScope(h engine.History, all []operation) []operation {
 	on := recordedScopes(h)
 	covered := slices.DeleteFunc(slices.Clone(all), func(o operation) bool { return !on.cover(o.request) })
-	switch {
-	case len(covered) > 0:
-	case on.clients:
-		h.Decide(reports.Inapplicable, suites.CodeSwitchedOff, administratorsOff)
-	default:
-		h.Decide(reports.Inapplicable, suites.CodeSwitchedOff, clientsOff)
+	reason := clientsOff
+	if on.clients {
+		reason = administratorsOff
+	}
+
+	if len(covered) == 0 {
+		h.DecideAs(reports.Result{Verdict: reports.Inapplicable, Code: suites.CodeSwitchedOff, Reason: reason, Obstacle: reports.ObstacleOpenAPI})
 	}
 	return covered
 }

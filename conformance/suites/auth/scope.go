@@ -48,7 +48,7 @@ func findScopes(s *client.Session) scopes {
 	if !on.administrators {
 		s.RecordValue(administratorsOff, true)
 	}
-	s.Assume(on.clients || on.administrators, "authentication is off: the server refuses no anonymous request")
+	s.Assume(on.clients || on.administrators, "%w: the server refuses no anonymous request", engine.ErrOpenAPI)
 	return on
 }
 

@@ -42,6 +42,7 @@ func (res *Results) Comparisons(cases []*testcase.Case) map[string]*reports.Base
 
 	for _, result := range byCheck {
 		res.followRecordedCases(result.Differences)
+		res.followOrdinaryCase(result.Differences)
 	}
 	return byCheck
 }
@@ -106,6 +107,8 @@ func (res *Results) differences(c *testcase.Case, earlier []reports.Difference) 
 		last := s.proof[len(s.proof)-1]
 		d := differenceOf(c, change)
 		d.Kind = s.kind
+		d.Answer.IsUnchanged = d.IsEffect && last.isUnchangedAt(change)
+		d.Answer.IsAsNacos = d.IsEffect && res.hasItemAsNacos(c, change)
 		d.Value = res.oracle.Baseline.Value(s.changes, WholeAnswers(s.proof))
 		d.Attempts = &reports.Attempts{
 			Frequency: reports.Frequency{Shown: len(s.proof), Of: usable + s.accidents},
@@ -147,6 +150,9 @@ func differenceOf(c *testcase.Case, change baseline.Change) reports.Difference {
 	d.Answer.IsOfCaller = c.Class == testcase.ByCaller
 	d.Answer.Inputs = slices.Sorted(maps.Keys(c.ForAllSteps.And(c.ForRequestAndReads).And(c.ForRequest)))
 	d.Answer.Route = routeOf(c, change.After)
+	d.Answer.IsProtected = change.Answer == 0 && !d.Answer.IsBlocked && isProtected(c)
+	d.Answer.Request = nameOf(c.Route)
+	d.Answer.Given = givenRoutes(c)
 	return d
 }
 

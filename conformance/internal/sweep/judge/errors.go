@@ -44,7 +44,7 @@ func (res *Results) Errors(cases []*testcase.Case, failed []FailedRequest) (all 
 
 	for _, c := range cases {
 		all = append(all, res.wrongAnswers(c)...)
-		if c.HasWholeAnswers() && c.Class != testcase.ByCaller && hasLostWrite(res.Attempts[c], res.oracle.IsCompared(c)) {
+		if c.HasWholeAnswers() && c.Class != testcase.ByCaller && res.hasLostWrite(c) {
 			add(FailedRequest{Case: c, Place: c.ID(), Route: c.Route.String(), Kind: baseline.LostWrite}, true)
 		}
 	}
@@ -53,11 +53,15 @@ func (res *Results) Errors(cases []*testcase.Case, failed []FailedRequest) (all 
 
 // hasLostWrite reports whether an acknowledged write had no effect, although another attempt with the same data had an effect.
 // Without a baseline, few attempts wait for a late effect, so the next baseline gets each write that may be lost.
-func hasLostWrite(attempts []AttemptResult, isCompared bool) bool {
+func (res *Results) hasLostWrite(c *testcase.Case) bool {
+	attempts := res.Attempts[c]
+	old, isCompared := res.oracle.InBaseline(c)
+
 	for _, lost := range attempts {
 		hasWorked := func(a AttemptResult) bool {
 			hasEffect := a.Whole.Answer.Outcome == compare.Accepted && !a.ShowsNoEffect && !a.hasError()
-			return hasEffect && slices.EqualFunc(a.Before, lost.Before, view.Answer.ShowsSameData)
+			hasSameData := slices.EqualFunc(a.Before, lost.Before, view.Answer.ShowsSameData)
+			return hasEffect && hasSameData && (!isCompared || !lost.Differs || res.differsMore(old, lost, a))
 		}
 		hasWaited := !lost.MayBeLate || !isCompared
 		if lost.ShowsNoEffect && hasWaited && !lost.hasError() && slices.ContainsFunc(attempts, hasWorked) {
@@ -65,4 +69,13 @@ func hasLostWrite(attempts []AttemptResult, isCompared bool) bool {
 		}
 	}
 	return false
+}
+
+// differsMore reports whether an attempt has a change that another attempt lacks. A read that has changed in all attempts does not
+// show that the write should have had an effect.
+func (res *Results) differsMore(old baseline.Case, a, other AttemptResult) bool {
+	shared := res.oracle.Baseline.Changes(old, []baseline.Attempt{other.Whole})
+	return slices.ContainsFunc(res.oracle.Baseline.Changes(old, []baseline.Attempt{a.Whole}), func(own baseline.Change) bool {
+		return !slices.ContainsFunc(shared, func(c baseline.Change) bool { return c.Answer == own.Answer && c.Path == own.Path && c.New == own.New })
+	})
 }

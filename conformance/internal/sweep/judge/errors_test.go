@@ -52,3 +52,24 @@ func TestAnErrorIsIntermittentOnlyIfAnotherAttemptHasWorked(t *testing.T) {
 		})
 	}
 }
+
+func TestAChangedReadLosesNoWrite(t *testing.T) {
+	showing := func(body string) baseline.Attempt {
+		read := baseline.Answer{Route: "get-instance.v1", Outcome: compare.Accepted, Body: []byte(body)}
+		return baseline.Attempt{Answer: baseline.Answer{Outcome: compare.Accepted}, Reads: []baseline.Answer{read}}
+	}
+
+	s := standardOf("2.5")
+	c := s.ByCheck["naming.sweep.update.v2"][0]
+	for old, isLost := range map[string]bool{`{"enabled":true,"weight":1}`: false, `{"enabled":true,"weight":2}`: true} {
+		oracle := &Oracle{Standard: s, Baseline: baseline.New()}
+		oracle.checksums.Store(c, "")
+		oracle.Baseline.Add(c.ID(), baseline.Case{Attempts: []baseline.Attempt{showing(old)}})
+
+		res := NewResults(oracle, baseline.New())
+		res.Attempts[c] = []AttemptResult{
+			{Whole: showing(`{"weight":1}`), Differs: true, ShowsNoEffect: true}, {Whole: showing(`{"weight":2}`), Differs: true},
+		}
+		NewWithT(t).Expect(res.hasLostWrite(c)).To(Equal(isLost), old)
+	}
+}

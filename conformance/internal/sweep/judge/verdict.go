@@ -65,7 +65,9 @@ func Verdict(h engine.History, s *Standard, example *testcase.Case) {
 
 	// A check that has compared nothing must not pass either.
 	case e.planned+compared.Compared == 0 && example.Class == testcase.ByCaller && e.hasRecording:
-		h.Decide(reports.Inapplicable, "setting", "the server does not check logins for this API")
+		h.DecideAs(reports.Result{
+			Verdict: reports.Inapplicable, Code: "setting", Obstacle: reports.ObstacleOpenAPI, Reason: "the server does not check logins for this API",
+		})
 	case e.planned+compared.Compared == 0:
 		h.Decide(reports.Inapplicable, reports.AnswersKept, keptForBaseline)
 

@@ -1,0 +1,210 @@
+package reports
+
+import (
+	"slices"
+	"strings"
+)
+
+// explain finds the differences that only follow from other differences. Each step leaves the results of the steps before it alone.
+func explain(all []*checkDifference) {
+	for _, ofAnswer := range groupBy(all, (*checkDifference).answerID) {
+		explainWithinAnswer(ofAnswer)
+	}
+
+	// The writes come before the reads, because the cases of a read need writes for their data.
+	explainByWrites(unexplained(all))
+	explainByReads(unexplained(all))
+	explainByFreshData(unexplained(all))
+}
+
+// unexplained returns the changed answers that follow no other difference so far.
+func unexplained(all []*checkDifference) []*checkDifference {
+	return filter(all, func(d *checkDifference) bool { return d.leader == nil && d.Answer != nil && !d.Answer.IsBlocked })
+}
+
+// root returns the difference that explains a difference in the end. That can be the difference itself.
+func (d *checkDifference) root() *checkDifference {
+	for d.leader != nil {
+		d = d.leader
+	}
+	return d
+}
+
+func (d Difference) answerID() [4]string {
+	return [4]string{d.Case, d.answer().Route, d.Before, d.After}
+}
+
+func explainWithinAnswer(all []*checkDifference) {
+	for _, d := range all {
+		for _, other := range all {
+			if d.leader == nil && other.root() != d && other.explainsInAnswer(d.Difference) {
+				d.leader = other
+			}
+		}
+	}
+}
+
+func (d Difference) explainsInAnswer(other Difference) bool {
+	a, b := d.answer(), other.answer()
+
+	switch {
+	case d.RenamedTo != "" && b.form() == addedProperty && b.Property == d.RenamedTo:
+		return d.Fails || !other.Fails
+	case d.word() != other.word():
+		return false
+	case a.form() == removedProperty: // a list takes its entries with it
+		return strings.HasPrefix(b.Path, a.Path+"[")
+	}
+
+	// Other entries explain the totals, and another body explains its checksum.
+	return a.isOfItems() && b.form() == otherValue && !strings.Contains(b.Path, "[")
+}
+
+// markRenamed finds the lost properties whose values the same objects now have under other names. The pair must be the only possible pair.
+func markRenamed(differences []Difference) {
+	var candidates []*Difference
+	for i, d := range differences {
+		if form := d.answer().form(); form == removedProperty || form == addedProperty {
+			candidates = append(candidates, &differences[i])
+		}
+	}
+
+	type place struct {
+		answer        [4]string
+		object, value string
+	}
+	placeOf := func(d *Difference) place {
+		a := d.Answer
+		return place{d.answerID(), strings.TrimSuffix(a.Path, a.Property), a.Before.Value + a.After.Value}
+	}
+
+	for _, pair := range groupBy(candidates, placeOf) {
+		lost := slices.IndexFunc(pair, func(d *Difference) bool { return d.Answer.form() == removedProperty })
+		if len(pair) == 2 && pair[0].Answer.form() != pair[1].Answer.form() {
+			pair[lost].RenamedTo = pair[1-lost].Answer.Property
+		}
+	}
+}
+
+// sighting is a kind of change at a route. Two cases that meet the same fault there have the same sighting.
+type sighting struct {
+	route, word, property string
+	form                  form
+}
+
+func (d Difference) sightingAt(route string) sighting {
+	a := d.answer()
+	s := sighting{route: route, word: d.word(), form: a.form()}
+	if !a.isOfItems() {
+		s.property = d.Cause
+	}
+	return s
+}
+
+// explainByWrites gives each write with a wrong effect the cases that have needed that write for their data, and show the same fault.
+func explainByWrites(all []*checkDifference) {
+	broken := brokenWrites(all)
+
+	for _, d := range all {
+		for _, write := range d.Answer.Given {
+			s := d.sightingAt(write)
+			if d.Answer.After.Class == AnswerNotFound && d.Answer.Before.Class == AnswerSuccess { // a later write misses the data too
+				s = sighting{route: write, word: s.word, form: fewerItems}
+			}
+
+			if cause := broken[s]; cause != nil && d.leader == nil && write != d.request() && cause.root() != d {
+				d.leader = cause
+			}
+		}
+		d.blamesWrite = d.IsEffect && broken[d.sightingAt(d.request())] != nil
+	}
+}
+
+// brokenWrites returns the changed effects of ordinary writes that no single read explains: the read works in its own ordinary case,
+// or two reads agree on other items.
+func brokenWrites(all []*checkDifference) map[sighting]*checkDifference {
+	ordinary := filter(all, func(d *checkDifference) bool { return d.Answer.IsOrdinary })
+	reads := directChanges(ordinary)
+	effects := filter(ordinary, (*checkDifference).isOfWrittenData)
+
+	broken := map[sighting]*checkDifference{}
+	for _, alike := range groupBy(effects, func(d *checkDifference) sighting { return d.sightingAt(d.request()) }) {
+		routes := valuesOf(alike, func(d *checkDifference) string { return d.Answer.Route })
+		for _, d := range alike {
+			if len(reads[d.sightingAt(d.Answer.Route)]) == 0 || (len(routes) > 1 && d.Answer.isOfItems()) {
+				broken[d.sightingAt(d.request())] = d
+			}
+		}
+	}
+	return broken
+}
+
+// isOfWrittenData reports whether a read after a write shows other data. A write does not decide on the form of that answer.
+func (d Difference) isOfWrittenData() bool {
+	return d.IsEffect && (d.answer().isOfItems() || d.answer().form() == otherValue)
+}
+
+// directChanges returns the changes that routes show in their own cases.
+func directChanges(all []*checkDifference) map[sighting][]*checkDifference {
+	direct := map[sighting][]*checkDifference{}
+	for _, d := range all {
+		if !d.IsEffect && d.Answer.AgedItem == "" {
+			s := d.sightingAt(d.Answer.Route)
+			direct[s] = append(direct[s], d)
+		}
+	}
+	return direct
+}
+
+// explainByReads gives a changed read the cases that use it to see their effect. All other changes of written data belong to their writes.
+func explainByReads(all []*checkDifference) {
+	reads := directChanges(all)
+
+	for _, d := range filter(all, func(d *checkDifference) bool { return d.IsEffect && !d.blamesWrite }) {
+		// A read that is only wrong for some parameter explains no case without that parameter.
+		alike := reads[d.sightingAt(d.Answer.Route)]
+		at := slices.IndexFunc(alike, func(read *checkDifference) bool {
+			return !d.isOfWrittenData() || read.Answer.IsOrdinary || haveCommon(read.Answer.Inputs, d.Answer.Inputs)
+		})
+
+		if at >= 0 {
+			d.leader = alike[at]
+		} else {
+			d.blamesWrite = d.isOfWrittenData()
+		}
+	}
+}
+
+// explainByFreshData finds the changes of old data that do not need its age.
+func explainByFreshData(all []*checkDifference) {
+	for _, alike := range groupBy(all, func(d *checkDifference) sighting { return d.sightingAt(d.Cause) }) {
+		fresh := slices.IndexFunc(alike, func(d *checkDifference) bool { return d.Answer.AgedItem == "" })
+		for _, d := range alike {
+			if fresh >= 0 && d.Answer.AgedItem != "" {
+				d.leader = alike[fresh]
+			}
+		}
+	}
+}
+
+func haveCommon(a, b []string) bool {
+	return slices.ContainsFunc(a, func(name string) bool { return slices.Contains(b, name) })
+}
+
+func filter[T any](all []T, isWanted func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(all), func(item T) bool { return !isWanted(item) })
+}
+
+// groupBy keeps the order in which the keys and the items come.
+func groupBy[T any, K comparable](all []T, keyOf func(T) K) (groups [][]T) {
+	index := map[K]int{}
+	for _, item := range all {
+		key := keyOf(item)
+		if _, isKnown := index[key]; !isKnown {
+			index[key] = len(groups)
+			groups = append(groups, nil)
+		}
+		groups[index[key]] = append(groups[index[key]], item)
+	}
+	return groups
+}

@@ -1,0 +1,211 @@
+package reports
+
+import (
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+)
+
+// changed returns a difference of the ordinary case of a request, which a read shows. A path in brackets is an entry.
+func changed(request, read, path, before, after string) Difference {
+	a := &AnswerChange{
+		Operation: read, Route: read, Request: request, Part: PartProperty, Path: path, Property: path, IsOrdinary: true,
+		Before: AnswerSide{Value: before, Class: AnswerSuccess}, After: AnswerSide{Value: after, Class: AnswerSuccess},
+	}
+	d := Difference{Case: request + ".v1 ordinary", Route: request, Kind: ChangedBehaviour, Cause: path, Value: "v", IsEffect: request != read, Answer: a}
+
+	if strings.HasPrefix(path, "[") {
+		a.Part = PartEntries
+		d.Cause = read
+	}
+	if before == "" {
+		d.Kind = NewProperty
+	}
+	return d
+}
+
+func with(input string, d Difference) Difference {
+	d.Case = d.Route + ".v1 with " + input
+	d.Answer.IsOrdinary = false
+	d.Answer.Inputs = []string{input}
+	return d
+}
+
+func given(write string, d Difference) Difference {
+	d.Answer.Given = []string{write}
+	return d
+}
+
+func sentencesOf(log *Log) (all []string) {
+	for _, e := range Assemble(log).changes() {
+		all = append(all, strings.Join(append([]string{e.Title}, e.Also(len(e.claims))...), " + "))
+	}
+	return all
+}
+
+func TestOneCauseIsOneEntry(t *testing.T) {
+	for name, row := range map[string]struct {
+		differences []Difference
+		entries     []string
+	}{
+		"the same answers": {
+			[]Difference{changed("Get", "Get", "a", "1", ""), changed("Get", "Get", "b", "1", ""), changed("Get", "Get", "c", "1", "2")},
+			[]string{"Get no longer returns a and b + Get returns another value of c"},
+		},
+		"only some of the same answers": {
+			[]Difference{changed("Get", "Get", "a", "1", ""), with("x", changed("Get", "Get", "a", "1", "")), with("x", changed("Get", "Get", "[e]", "1", "0"))},
+			[]string{"Get no longer returns a", "Get no longer lists some entries with x"},
+		},
+		"a read that shows an effect": {
+			[]Difference{changed("Put", "List", "[e]", "1", "0"), given("Put", changed("List", "List", "[e]", "1", "0"))},
+			[]string{"List no longer lists some entries"},
+		},
+		"a read and a write": {
+			[]Difference{changed("Delete", "List", "[e]", "0", "1"), with("x", changed("List", "List", "[e]", "0", "1"))},
+			[]string{"After Delete, there is additional data", "List lists additional entries with x"},
+		},
+		"a write that other cases need": {
+			[]Difference{
+				changed("Put", "List", "[e]", "1", "0"), changed("Put", "Get", "[e]", "1", "0"),
+				given("Put", changed("Edit", "List", "[e]", "1", "0")), given("Put", changed("Edit", "Get", "[e]", "1", "0")),
+				given("Put", changed("List", "List", "[e]", "1", "0")), given("Put", changed("Get", "Get", "[e]", "1", "0")),
+				given("Put", changed("Get", "Get", "a", "1", "")),
+			},
+			[]string{"After Put, some data is missing", "Get no longer returns a"},
+		},
+		"two writes": {
+			[]Difference{changed("Put", "List", "[e]", "1", "0"), changed("Delete", "List", "[e]", "0", "1")},
+			[]string{"After Put, some data is missing", "After Delete, there is additional data"},
+		},
+		"a new name": {
+			[]Difference{changed("Get", "Get", "a", "1", ""), changed("Get", "Get", "b", "", "1")},
+			[]string{"Get has renamed a to b"},
+		},
+		"a new property with another value": {
+			[]Difference{changed("Get", "Get", "a", "1", ""), changed("Get", "Get", "b", "", "2")},
+			[]string{"Get no longer returns a", "Get now also returns b"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			NewWithT(t).Expect(sentencesOf(gateLog(row.differences...))).To(ConsistOf(row.entries))
+		})
+	}
+}
+
+func TestEachDifferenceIsInOneEntryAndFailsUntilItIsCleared(t *testing.T) {
+	g := NewWithT(t)
+	random := rand.New(rand.NewPCG(3, 4))
+	pick := func(all ...string) string { return all[random.IntN(len(all))] }
+
+	for range 200 {
+		var all []Difference
+		for range 1 + random.IntN(15) {
+			d := changed(pick("A", "B", "R", "S"), pick("R", "S"), pick("a", "data", "[e]"), "1", pick("", "0", "2"))
+			all = append(all, given(pick("A", "B"), d))
+		}
+
+		for len(all) > 0 {
+			run := Assemble(gateLog(all...))
+			var listed []*checkDifference
+			for _, e := range run.changes() {
+				listed = append(listed, e.Differences...)
+			}
+			g.Expect(listed).To(HaveLen(len(all)))
+
+			cleared := run.FailingEntries()[0].Differences[0]
+			all = slices.DeleteFunc(all, func(d Difference) bool { return d.Answer == cleared.Answer })
+		}
+	}
+}
+
+func TestEachPartOfATitleIsConfirmed(t *testing.T) {
+	all := []Difference{changed("Put", "A", "a", "1", "")}
+	for _, route := range []string{"A", "B", "C", "D"} {
+		all = append(all, changed(route, route, "a", "1", ""), changed(route, route, "b", "1", ""))
+	}
+
+	var parts []string
+	for _, e := range Assemble(gateLog(all...)).FailingEntries() {
+		part := ""
+		for _, d := range e.Differences {
+			part += d.Route + d.Cause
+		}
+		parts = append(parts, part)
+	}
+
+	g := NewWithT(t)
+	g.Expect(sentencesOf(gateLog(all...))).To(ConsistOf("A no longer returns a and b; also B and other routes"))
+	g.Expect(parts).To(ConsistOf("Aa", "Ab", "Ba", "Bb", "CaDa", "CbDb"))
+}
+
+func TestAnAcceptedNewNameAcceptsNoLoss(t *testing.T) {
+	lost, added := changed("Get", "Get", "a", "1", ""), changed("Get", "Get", "b", "", "1")
+	exit := func(value string, all ...Difference) int {
+		log := gateLog(all...)
+		log.Header.Baseline.Accepted = []Acceptance{{Case: lost.Case, Cause: lost.Cause, Value: value, Reason: "intended"}}
+		return Assemble(log).Exit
+	}
+	written := Assemble(gateLog(lost, added)).Checks[0].firstFailing().ValueToAccept()
+
+	g := NewWithT(t)
+	g.Expect(exit(written, lost, added)).To(Equal(ExitExpected))
+	g.Expect(exit(written, lost)).To(Equal(ExitFailed))
+	g.Expect(exit(written, lost, added, changed("Put", "Get", "a", "1", ""))).To(Equal(ExitFailed))
+	g.Expect(exit(lost.Value, lost, added)).To(Equal(ExitExpected), "a file of release 0.7.0")
+}
+
+func TestOnlyAnOpenAPIIsAChangeOfAccess(t *testing.T) {
+	for obstacle, expected := range map[Obstacle]impact{ObstacleOpenAPI: accessAllowed, "": otherChange} {
+		log := gateLog()
+		log.Results[0] = Result{Check: "cases", Verdict: Inapplicable, Code: "setting", Obstacle: obstacle}
+		NewWithT(t).Expect(Assemble(log).changes()[0].impact).To(Equal(expected))
+	}
+}
+
+func TestAnExcuseCanNameTheFormerKind(t *testing.T) {
+	g := NewWithT(t)
+	c := CheckResult{ID: "a", Verdict: Fail, Code: "never", Deviation: &Deviation{Kind: WrongContent}}
+	earlier := Expecting("a", []Symptom{{Code: "never", Case: string(MissingProperty)}})
+	g.Expect(Unexcused(c, earlier)).To(HaveLen(1))
+
+	c.Deviation.FormerKind = MissingProperty
+	g.Expect(Unexcused(c, earlier)).To(BeEmpty())
+}
+
+func TestTheListFollowsTheVerdict(t *testing.T) {
+	log := gateLog(changed("GET /a", "GET /a", "b", "1", ""))
+	log.Header.Baseline.Accepted = []Acceptance{{Case: "x", Cause: "c", Value: "1"}, {Case: "y", Cause: "c", Value: "1"}}
+	run := Assemble(log)
+
+	g := NewWithT(t)
+	g.Expect(gateMarkdown(run)).To(And(
+		HavePrefix("### Failed: 1 change\n\n#### Lost or wrong data\n\n1\\. `GET /a` no longer returns b (1 case of 1 route)"),
+		ContainSubstring("\nThe expectations file has 1 accepted change with 2 cases")))
+
+	var page strings.Builder
+	g.Expect(WriteHTML(&page, run)).To(Succeed())
+	g.Expect(page.String()).To(MatchRegexp(`<h1>Failed: 1 change</h1>\s*<section[^>]*>\s*<h2>Lost or wrong data`))
+}
+
+func TestProseHasNoMarkup(t *testing.T) {
+	pieces := strings.Split("a|b| | | |`|`|(|)|\"|.|:|1|-|@|#|<|[|*|_|\\|\n|&|~|$|www.|http://|GET /|abcdef12|GH-1", "|")
+	code := regexp.MustCompile("`[^`]+`")
+	markup := regexp.MustCompile("[`@#<[*_\n&~$/]|www\\.\\w|abcdef12|GH-1|:\\pL+:|^-|^\\d+[.)] ")
+	random := rand.New(rand.NewPCG(5, 6))
+
+	for range 3000 {
+		text := ""
+		for range random.IntN(12) {
+			text += pieces[random.IntN(len(pieces))]
+		}
+
+		shown := prose(text)
+		if markup.MatchString(code.ReplaceAllString(shown, "…")) || strings.Contains(shown, "``") {
+			t.Fatalf("expected %q as text, found %s", text, shown)
+		}
+	}
+}

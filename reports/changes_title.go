@@ -1,0 +1,253 @@
+package reports
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+)
+
+// claim is one sentence about an entry. It has differences of which each proves a part of that sentence, the best example first.
+// The first claim of an entry is its title. Reports show the other claims too, so that joining them hides nothing.
+type claim []*checkDifference
+
+// mostInTitle is the number of routes, and of properties, that a claim names.
+const mostInTitle = 2
+
+// claimsOf joins the properties that have changed in the same way on the same routes.
+func claimsOf(leaders []*checkDifference) (all []claim) {
+	byProperty := groupBy(leaders, (*checkDifference).phrase)
+	byRoutes := groupBy(byProperty, func(alike []*checkDifference) [2]string {
+		return [2]string{alike[0].phrase().verb, setOf(alike, (*checkDifference).subject)}
+	})
+
+	for _, joined := range byRoutes {
+		all = append(all, slices.Concat(joined...))
+	}
+	return all
+}
+
+// phrase is what a sentence says about its route. A sentence lists the objects of the phrases with its verb.
+type phrase struct{ verb, object string }
+
+// subject returns the route that has changed.
+func (d *checkDifference) subject() string {
+	switch a := d.Answer; {
+	case a == nil:
+		return ""
+	case d.blamesWrite, strings.HasPrefix(a.Request, a.Route+" ") && !d.IsEffect && !a.IsBlocked:
+		return d.request()
+	}
+	return cmp.Or(d.Answer.Route, "The record of "+d.Answer.Operation)
+}
+
+func (d *checkDifference) phrase() phrase {
+	a := d.answer()
+
+	switch {
+	case d.Answer == nil:
+		return d.phraseWithoutAnswers()
+	case a.IsBlocked && a.After.Class == AnswerSuccess: // the two answers are of different steps
+		return phrase{verb: "now gets the data of its set-up"}
+	case a.IsBlocked:
+		return phrase{verb: "answers " + a.After.Value + " in the set-up of other cases"}
+	case d.impact() == accessAllowed:
+		return phrase{verb: "is now allowed"}
+	case d.impact() == accessRefused:
+		return phrase{verb: "is now forbidden"}
+	case d.blamesWrite:
+		return a.phraseOfEffect()
+	case d.RenamedTo != "":
+		return phrase{"has renamed", a.Property + " to " + d.RenamedTo}
+	}
+	return a.phraseOfAnswer()
+}
+
+func (d Difference) phraseWithoutAnswers() phrase {
+	switch {
+	case d.IsInapplicable && d.IsOpenAccess:
+		return phrase{verb: "A whole API no longer asks for a login"}
+	case d.IsInapplicable:
+		return phrase{verb: d.Cause + ": " + d.Detail}
+	case d.Route != "" && d.Count == 0: // the cause of intermittent errors has their route
+		return phrase{d.Cause + ":", d.Route}
+	}
+	return phrase{verb: d.Cause}
+}
+
+func (a AnswerChange) phraseOfAnswer() phrase {
+	if a.Part == PartStatus {
+		return phrase{verb: fmt.Sprintf("answers %s instead of %s", strings.TrimSpace(a.Path+" "+a.After.Value), a.Before.Value)}
+	}
+
+	switch a.form() {
+	case removedProperty:
+		return phrase{"no longer returns", a.Property}
+	case addedProperty:
+		return phrase{"now also returns", a.Property}
+	case otherValue:
+		return phrase{"returns another value of", a.Property}
+	case fewerItems:
+		return phrase{verb: "no longer lists some entries"}
+	case moreItems:
+		return phrase{verb: "lists additional entries"}
+	case otherOrder:
+		return phrase{verb: "lists its entries in another order"}
+	case otherWording:
+		return phrase{verb: "answers with another text"}
+	}
+	return phrase{verb: "returns other data"}
+}
+
+// phraseOfEffect follows the words "After the write,".
+func (a AnswerChange) phraseOfEffect() phrase {
+	switch form := a.form(); {
+	case form == fewerItems && a.IsAsNacos:
+		return phrase{verb: "the data is now gone, as on Nacos"}
+	case form == moreItems && a.IsAsNacos:
+		return phrase{verb: "the data is now there, as on Nacos"}
+	case form == fewerItems && a.IsUnchanged:
+		return phrase{verb: "the new data is missing"}
+	case form == moreItems && a.IsUnchanged:
+		return phrase{verb: "the data is still there"}
+	case form == fewerItems:
+		return phrase{verb: "some data is missing"}
+	case form == moreItems:
+		return phrase{verb: "there is additional data"}
+	case form == otherValue && a.IsUnchanged:
+		return phrase{"reads still show the old value of", a.Property}
+	case form == otherValue:
+		return phrase{"reads show another value of", a.Property}
+	case a.IsUnchanged:
+		return phrase{verb: "reads still show the old data"}
+	}
+	return phrase{verb: "reads show other data"}
+}
+
+func (c claim) String() string {
+	first := c[0]
+	what := strings.TrimSpace(first.phrase().verb + " " + someOf(c.objects(), mostInTitle))
+	if first.Answer == nil {
+		return what
+	}
+
+	routes := c.subjects()
+	condition := claim(filter(c, func(d *checkDifference) bool { return d.subject() == routes[0] })).condition()
+	text := routes[0] + " " + what + condition + c.commonError()
+	if first.blamesWrite {
+		text = "After " + routes[0] + condition + ", " + what
+	}
+
+	if len(routes) > 1 {
+		text += "; also " + routes[1]
+	}
+	if len(routes) > mostInTitle { // only a sample of these routes is repeated, so their number is not confirmed
+		text += " and other routes"
+	}
+	return text
+}
+
+func (c claim) subjects() []string { return inOrder(c, (*checkDifference).subject) }
+
+func (c claim) objects() []string {
+	return inOrder(c, func(d *checkDifference) string { return d.phrase().object })
+}
+
+// parts divides a claim into what needs a confirmation of its own: each property on each named route, and on all other routes together.
+func (c claim) parts() [][]*checkDifference {
+	routes := c.subjects()
+	return groupBy(c, func(d *checkDifference) string {
+		return fmt.Sprint(min(slices.Index(routes, d.subject()), mostInTitle), " ", d.phrase().object)
+	})
+}
+
+// condition says when the change shows, with a space before it. It is empty if the ordinary request shows the change.
+func (c claim) condition() string {
+	const longestName = 50
+	first := c[0]
+	_, name, _ := strings.Cut(first.Case, " ")
+	hasOneCase := !slices.ContainsFunc(c, func(d *checkDifference) bool { return d.Case != first.Case })
+	inputs := c.decisiveInputs()
+
+	switch a := first.Answer; {
+	case a.IsBlocked:
+		return ""
+	case a.AgedItem != "":
+		return " over time (" + a.AgedItem + ")"
+	case first.IsEffect && !first.blamesWrite:
+		return " after " + first.request()
+	case slices.ContainsFunc(c, func(d *checkDifference) bool { return d.Answer.IsOrdinary }):
+		return ""
+	case hasOneCase && name != "" && len(name) <= longestName:
+		if situation, isSituation := strings.CutPrefix(name, "("); isSituation {
+			return ` in the case "` + strings.Replace(situation, ")", `"`, 1)
+		}
+		return " " + name
+	case a.IsOfCaller:
+		return " for some callers"
+	case len(inputs) > 0:
+		return " for some values of " + strings.Join(inputs, " or ")
+	}
+	return " in some cases"
+}
+
+// decisiveInputs returns a few parameters of which each case varies at least one, or none.
+func (c claim) decisiveInputs() []string {
+	single := filter(c, func(d *checkDifference) bool { return len(d.Answer.Inputs) == 1 })
+	inputs := inOrder(single, func(d *checkDifference) string { return d.Answer.Inputs[0] })
+
+	isUncovered := func(d *checkDifference) bool { return !haveCommon(inputs, d.Answer.Inputs) }
+	if len(inputs) > mostInTitle || slices.ContainsFunc(c, isUncovered) {
+		return nil
+	}
+	return inputs
+}
+
+// commonError returns the error that all cases now get, or that all have lost, with a space before it.
+func (c claim) commonError() string {
+	const longest = 50
+	a := c[0].Answer
+	start := " ("
+	gistOf := func(d *checkDifference) string { return d.Answer.After.gist() }
+	if a.After.Class == AnswerSuccess {
+		start = " (before: "
+		gistOf = func(d *checkDifference) string { return d.Answer.Before.gist() }
+	}
+
+	if a.Part != PartStatus || a.IsOfCaller || gistOf(c[0]) == "" || len(groupBy(c, gistOf)) > 1 {
+		return ""
+	}
+	return start + "`" + plaintext.Cut(gistOf(c[0]), longest) + "`)"
+}
+
+// someOf returns "a and b", or "a, b and 4 more".
+func someOf(names []string, most int) string {
+	if len(names) <= most+1 {
+		return joinWithAnd(names)
+	}
+	return plaintext.List(names, ", ", most)
+}
+
+// inOrder returns the different values of a part of the differences, in the order in which they come.
+func inOrder(all []*checkDifference, part func(*checkDifference) string) (values []string) {
+	for _, alike := range groupBy(all, part) {
+		values = append(values, part(alike[0]))
+	}
+	return values
+}
+
+// Also returns what an entry has besides its title. It counts the sentences beyond a number.
+func (e entry) Also(most int) (sentences []string) {
+	for _, c := range e.claims[min(1, len(e.claims)):] {
+		sentences = append(sentences, c.String())
+	}
+	if len(sentences) > most+1 {
+		return append(sentences[:most], fmt.Sprintf("%d more, which %s lists", len(sentences)-most, HTMLFile))
+	}
+	return sentences
+}
+
+// mostAlso is the argument of Also for a short report.
+const mostAlso = 4
