@@ -50,6 +50,10 @@ var realChanges = map[string]struct{ ids, entries []string }{
 		[]string{"auth.public-namespace.request"},
 		[]string{"Access that was allowed is now refused: Requests to GET /v3/admin/cs/history/list are refused"},
 	},
+	"nacos-90946e11b": {
+		[]string{"set-password.v3 in its ordinary form", "set-password.v3 for data that does not exist"},
+		[]string{"Access that was allowed is now refused: PUT /v3/auth/user is now forbidden"},
+	},
 	"nacos-e88b83ae3": {
 		[]string{"get-config-details.console without a token, with other limits and a login"},
 		[]string{"Access that was refused is now allowed: GET /v3/console/cs/config is now allowed without a token"},
