@@ -279,8 +279,8 @@ var masks = []*mask{
 		reason:      "The statements for PostgreSQL have no ORDER BY, and those for MySQL and Oracle order only a subquery.",
 	},
 	{
-		name: "order-of-mcp-servers-and-agents", releases: allReleases, operations: whole(`list-(mcp-servers|agents)`), isUnordered: always,
-		reason: "These lists are searches for configurations, whose order depends on the database or on random ids.",
+		name: "order-of-registries", releases: allReleases, operations: whole(`list-(mcp-servers|agents|plugins)`), isUnordered: always,
+		reason: "The order of these lists follows from random ids, from the database, or from a hash map.",
 	},
 	{
 		name: learnedOrder, releases: allReleases,

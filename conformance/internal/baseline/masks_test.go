@@ -151,8 +151,8 @@ func examplesOfMasks() map[string]example {
 		"own-user-as-author": {
 			body: `{"owner":"$","text":"srcUser: \"$\""}`, old: "{user}", hidden: "admin", shown: "guest", reader: Reader{User: "admin", IsUnrecorded: true},
 		},
-		"digests-of-prompts":              {old: strings.Repeat("a1", 16), hidden: strings.Repeat("b2", 16), shown: "a1", reader: Reader{Route: "query-prompt.grpc"}},
-		"order-of-mcp-servers-and-agents": order(Reader{Route: "list-agents.v3"}, Rules{}),
+		"digests-of-prompts":  {old: strings.Repeat("a1", 16), hidden: strings.Repeat("b2", 16), shown: "a1", reader: Reader{Route: "query-prompt.grpc"}},
+		"order-of-registries": order(Reader{Route: "list-agents.v3"}, Rules{}),
 
 		exportIndex:           {body: ".meta.yml=$", old: "a{id} b{id}", hidden: "b{id} a{id}", shown: "a{id}", respond: asArchive},
 		"order-of-long-polls": {old: "a%01b%01", hidden: "b%01a%01", shown: "a%01", isAlwaysOn: true},
