@@ -225,7 +225,7 @@ func (c Confirmation) statements() (all []Statement) {
 func (c Confirmation) rareSuspects() []Statement {
 	var details []string
 	for _, s := range c.Suspects {
-		if s.Decision == DecisionNotReproduced && s.New.Shown > 0 {
+		if s.Decision.Clears() && s.New.Shown > 0 && s.Old.Shown == 0 {
 			details = append(details, s.String())
 		}
 	}

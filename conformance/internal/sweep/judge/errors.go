@@ -43,12 +43,37 @@ func (res *Results) Errors(cases []*testcase.Case, failed []FailedRequest) (all 
 	}
 
 	for _, c := range cases {
-		all = append(all, res.wrongAnswers(c)...)
+		for _, e := range res.wrongAnswers(c) {
+			e.IsTimeout = isTimeout(e, failed)
+			all = append(all, e)
+		}
+
 		if c.HasWholeAnswers() && c.Class != testcase.ByCaller && res.hasLostWrite(c) {
 			add(FailedRequest{Case: c, Place: c.ID(), Route: c.Route.String(), Kind: baseline.LostWrite}, true)
 		}
 	}
 	return all
+}
+
+// isTimeout reports whether all failed requests behind an error have timed out. An error without requests at its own place is from
+// the set-up of a shared state.
+func isTimeout(e baseline.Error, failed []FailedRequest) bool {
+	var ofRoute, ofPlace []FailedRequest
+	for _, r := range failed {
+		if r.Route != e.Route || r.Kind != e.Kind {
+			continue
+		}
+
+		ofRoute = append(ofRoute, r)
+		if r.Place == e.Place {
+			ofPlace = append(ofPlace, r)
+		}
+	}
+
+	if len(ofPlace) == 0 {
+		ofPlace = ofRoute
+	}
+	return len(ofPlace) > 0 && !slices.ContainsFunc(ofPlace, func(r FailedRequest) bool { return !r.IsTimeout })
 }
 
 // hasLostWrite reports whether an acknowledged write had no effect, although another attempt with the same data had an effect.

@@ -120,12 +120,13 @@ func (a *Attempt) write(ctx context.Context, c *testcase.Case) {
 	a.Wait(ctx, testcase.Pause)
 	a.readEffect(ctx, c)
 	expires := c.Route.Area.Name == description.NamingArea && c.State != "persistent"
-	if expires && time.Since(began) > instanceLife {
+	mayHaveExpired := func() bool { return expires && time.Since(began) > instanceLife }
+	if mayHaveExpired() {
 		a.discard(expiredInstances)
 	}
 
-	a.awaitLateEffect(ctx, c)
-	if a.seemsLost(c) && !(expires && time.Since(began) > instanceLife) {
+	a.awaitLateEffect(ctx, c, mayHaveExpired)
+	if a.seemsLost(c) && !mayHaveExpired() {
 		a.effect = lost
 	}
 	if judge.HasEffect(c, a.Observed, c.Written) {
@@ -142,7 +143,7 @@ func (a *Attempt) seemsLost(c *testcase.Case) bool {
 }
 
 // awaitLateEffect reads again while the effect differs. A first attempt does so only to tell a late write from a lost one.
-func (a *Attempt) awaitLateEffect(ctx context.Context, c *testcase.Case) {
+func (a *Attempt) awaitLateEffect(ctx context.Context, c *testcase.Case, mayHaveExpired func() bool) {
 	if a.pace != LongWaits {
 		if !a.seemsLost(c) {
 			return
@@ -152,8 +153,17 @@ func (a *Attempt) awaitLateEffect(ctx context.Context, c *testcase.Case) {
 
 	deadline := time.Now().Add(lateEffect)
 	for a.effectDiffers(c) && time.Now().Before(deadline) && ctx.Err() == nil {
+		observed := a.Observed
+		whole := a.Whole
+
 		poll.Sleep(ctx, time.Second)
 		a.readEffect(ctx, c)
+
+		// A read of expired instances can prove the effect, but no further difference.
+		if mayHaveExpired() && a.effectDiffers(c) {
+			a.Observed = observed
+			a.Whole = whole
+		}
 	}
 }
 
