@@ -64,23 +64,49 @@ func describe(confirmed []figure, round growth, parts []part) (leaks []compare.L
 	factor := func(f figure) float64 { return round.excess(f) / (1 + round.to[oldSide][f]) }
 	slices.SortStableFunc(confirmed, func(a, b figure) int { return cmp.Compare(factor(b), factor(a)) })
 
+	classes := filter(confirmed, figure.isClass)
 	var causesOfLeaks [][]part
-	for _, f := range filter(confirmed, figure.isClass) {
+	for _, f := range classes {
 		causes := causesOf(f, round, parts)
-		index := slices.IndexFunc(causesOfLeaks, func(known []part) bool { return overlap(f, causes, known) })
-		if index >= 0 {
-			leaks[index].Others = append(leaks[index].Others, string(f))
+		if !slices.ContainsFunc(causesOfLeaks, func(known []part) bool { return overlap(f, causes, known) }) {
+			causesOfLeaks = append(causesOfLeaks, causes)
+		}
+	}
+
+	for i, causes := range causesOfLeaks {
+		members := filter(classes, func(f figure) bool { return mainLeakOf(f, causesOf(f, round, parts), causesOfLeaks) == i })
+		if len(members) == 0 {
 			continue
 		}
 
-		causesOfLeaks = append(causesOfLeaks, causes)
-		leaks = append(leaks, newLeak(f, round, causes))
+		leak := newLeak(members[0], round, causes)
+		for _, f := range members[1:] {
+			leak.Others = append(leak.Others, string(f))
+		}
+		leaks = append(leaks, leak)
 	}
 
 	for _, f := range slices.DeleteFunc(confirmed, figure.isClass) {
 		leaks = append(leaks, newLeak(f, round, causesOf(f, round, parts)))
 	}
 	return leaks
+}
+
+// mainLeakOf returns the index of the leak that has most objects of a class. Two leaks can both keep sets, for example.
+func mainLeakOf(f figure, causes []part, causesOfLeaks [][]part) (index int) {
+	most := math.Inf(-1)
+	for i, known := range causesOfLeaks {
+		objects := 0.0
+		for _, p := range known {
+			objects += p.growth.excess(f)
+		}
+
+		if overlap(f, causes, known) && objects > most {
+			index = i
+			most = objects
+		}
+	}
+	return index
 }
 
 // overlap reports whether the causes of a class belong to a known leak. One common kind is enough for a class of the JDK, because
