@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"maps"
+	"net/http"
 	"regexp"
 	"slices"
 	"strings"
@@ -56,9 +57,15 @@ func keepFurther(t *testing.T, line, prefix string, old *baseline.File, change f
 	s := fullSweep(line)
 	s.options.Answers = baseline.New()
 	s.oracle.Baseline = old
+	s.deployment.HasOwnStorage = true
 	s.intercept = func(next send.Transport) send.Transport {
 		return func(r description.Request) send.Response {
 			answer := next(r)
+			if r.Route.Name == "list-skills" { // the server then seems to have the API for skills
+				answer.Status = http.StatusOK
+				answer.Body = `{"code":0,"data":{}}`
+			}
+
 			answer.Body = change(r.Route.ID(), answer.Body)
 			return answer
 		}
@@ -105,6 +112,16 @@ func TestFurtherServersEqualTheirBaseline(t *testing.T) {
 		g.Expect(slices.Collect(maps.Keys(old.Cases))).To(ContainElement(ContainSubstring("as a whole list of a server")), line)
 		g.Expect(found).To(Equal(reports.BaselineComparison{Compared: len(old.Cases)}), line)
 	}
+}
+
+func TestFurtherServersCompareTheRoutesThatHaveOnlyADescription(t *testing.T) {
+	testenv.Repetitive(t)
+	old, _ := keepFurther(t, "3.2", testcase.NoTokenCheck, nil, unchanged)
+	_, found := keepFurther(t, "3.2", testcase.NoTokenCheck, old, unchanged)
+
+	g := NewWithT(t)
+	g.Expect(slices.Collect(maps.Keys(old.Cases))).To(ContainElement(HavePrefix("upload-skill.v3 without a token")))
+	g.Expect(found.Compared).To(Equal(len(old.Cases)))
 }
 
 func TestFurtherServersShowChanges(t *testing.T) {

@@ -28,7 +28,7 @@ func (r *Run) RecordSettings(ctx context.Context, server *testcase.FurtherServer
 
 	onNewServer := r.sendable(planned.OnNewServer)
 	withData := r.sendable(planned.WithData)
-	cases := r.withoutAbsentAreas(ctx, r.sendable(planned.Others), rec)
+	cases := r.sendable(planned.Others)
 
 	writes := description.LoadSettings().FirstWrites
 	if server.Name == description.FeaturesServer {
@@ -38,11 +38,13 @@ func (r *Run) RecordSettings(ctx context.Context, server *testcase.FurtherServer
 	spec := server.Spec()
 	setup := fmt.Sprint(spec.Properties, spec.Files, writes)
 	script := settingsInScript(spec)
-	all := slices.Concat(onNewServer, withData, cases)
-	for _, c := range all {
+	for _, c := range slices.Concat(onNewServer, withData, cases) {
 		c.Setup = setup
 		c.SetupScript = script
 	}
+
+	// This step must follow the set-up, because it makes the oracle keep the checksums of the cases.
+	cases = r.withoutAbsentAreas(ctx, cases, rec)
 
 	col.SendAll(ctx, onNewServer)
 	commands, refusal := r.writeFirst(ctx, r.Line.Parse(writes))
@@ -60,7 +62,7 @@ func (r *Run) RecordSettings(ctx context.Context, server *testcase.FurtherServer
 	for _, together := range inStages(cases) {
 		col.SendAll(ctx, together)
 	}
-	col.writeComparisons(all, rec)
+	col.writeComparisons(slices.Concat(onNewServer, withData, cases), rec)
 }
 
 // inStages puts the cases that change the whole server last. Cases with accounts to create, and the status DOWN, get a stage each.
