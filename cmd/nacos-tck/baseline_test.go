@@ -3,7 +3,6 @@ package main
 import (
 	"os"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -88,9 +87,7 @@ func TestOneCommandGatesABuildAgainstTheOldBuild(t *testing.T) {
 
 func TestABuildGetsASecondStartBeforeItIsBlamed(t *testing.T) {
 	t.Parallel()
-	if runtime.GOOS == "windows" {
-		t.Skip("the start command needs sh")
-	}
+	testenv.Program(t, "sh")
 
 	starts := filepath.Join(t.TempDir(), "starts")
 	crashed := run(t, "conformance", "--line", "2.5", "--base", "echo start >> "+starts+"; exit 1 # {port}")

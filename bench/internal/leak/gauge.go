@@ -67,12 +67,13 @@ func mayBeServer(id int) bool {
 	}
 
 	targets, errTargets := p.FileDescriptorTargets()
-	overIPv4, errSockets := network.NetTCP()
+	overIPv4, errSockets := network.NetTCP() //nolint:staticcheck // netlink would show only the network namespace of this program
+
 	if errTargets != nil || errSockets != nil { // the first reading explains a missing permission
 		return true
 	}
 
-	overIPv6, _ := network.NetTCP6() // a machine can lack IPv6
+	overIPv6, _ := network.NetTCP6() //nolint:staticcheck // as above; a machine can lack IPv6
 	for _, socket := range slices.Concat(overIPv4, overIPv6) {
 		if socket.St == listening && slices.Contains(targets, fmt.Sprintf("socket:[%d]", socket.Inode)) {
 			return true
