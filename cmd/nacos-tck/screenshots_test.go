@@ -131,7 +131,13 @@ func photograph(t *testing.T, address, name string) {
 	g := NewWithT(t)
 	image, err := filepath.Abs(filepath.Join(imageFolder, name+".png"))
 	g.Expect(err).NotTo(HaveOccurred())
-	args := []string{"--headless", "--hide-scrollbars", "--window-size=1200,760", "--user-data-dir=" + t.TempDir(), "--screenshot=" + image}
+
+	size := "1200,760"
+	if name == "changes" { // the first screen of the README also needs room for its commands
+		size = "1000,436"
+	}
+
+	args := []string{"--headless", "--hide-scrollbars", "--window-size=" + size, "--user-data-dir=" + t.TempDir(), "--screenshot=" + image}
 	if os.Geteuid() == 0 { // Chromium refuses to run its sandbox as root
 		args = append(args, "--no-sandbox")
 	}
