@@ -16,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
+	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -87,8 +88,34 @@ func (c *Client) Obstacle(k Kind) string {
 		return "they need --user and --password for both servers"
 	case k.row.needsUDP && c.udp == nil:
 		return "there is no socket for UDP"
+	case !c.canUndo(k): // last, because it sends requests
+		return "the clean-up may not delete them over HTTP: name an administrator with --user"
 	}
 	return ""
+}
+
+// canUndo reports whether the journal of a running server can delete the lasting data of a kind. It tries that with an item that does not
+// exist. Nacos 3 by default lets anonymous clients publish over gRPC, but not delete over HTTP.
+func (c *Client) canUndo(k Kind) bool {
+	if c.target.Undo == nil { // the server ends with the run
+		return true
+	}
+
+	conn := &connection{http: wire.NewHTTPClient(c.target.HTTPOptions()), journal: c.target.Undo}
+	defer conn.close()
+
+	for _, request := range c.deletionsOf(c.newItems(k, 1), k.row.undo) {
+		if expires(request) {
+			continue
+		}
+		if c.target.HTTP == "" {
+			return false
+		}
+		if answer := conn.exchange(c.open, request); answer.IsForbidden() {
+			return false
+		}
+	}
+	return true
 }
 
 // hasDatabaseOfUser reports whether the data of a started server outlasts the run.
@@ -195,24 +222,34 @@ func (c *Client) undoLater(items []item, deletions ...step) error {
 		return nil
 	}
 
+	for _, request := range c.deletionsOf(items, deletions) {
+		change := undo.NewChange(fmt.Sprintf("delete an item of the search for leaks (%s)", request.Item), request)
+		change.Expires = expires(request)
+		entry, err := c.target.Undo.Record(change)
+		if err != nil {
+			return err
+		}
+		c.changes = append(c.changes, entry)
+	}
+	return nil
+}
+
+// deletionsOf returns the requests over HTTP that delete items.
+func (c *Client) deletionsOf(items []item, deletions []step) (requests []api.Request) {
 	for _, deletion := range deletions {
 		for _, i := range items {
 			i.api = fixtures.HTTPAPI(c.source)
-			request := deletion(i)
-			if isNothing(request) {
-				continue
+			if request := deletion(i); !isNothing(request) {
+				requests = append(requests, request)
 			}
-
-			change := undo.NewChange(fmt.Sprintf("delete an item of the search for leaks (%s)", request.Item), request)
-			change.Expires = change.Item == api.ServiceItem || api.IsEphemeral(request)
-			entry, err := c.target.Undo.Record(change)
-			if err != nil {
-				return err
-			}
-			c.changes = append(c.changes, entry)
 		}
 	}
-	return nil
+	return requests
+}
+
+// expires reports whether the server forgets the data of a deletion by itself.
+func expires(deletion api.Request) bool {
+	return deletion.Item == api.ServiceItem || api.IsEphemeral(deletion)
 }
 
 // each calls do for the numbers below count, until the first error. The number n belongs to the worker n % workers.

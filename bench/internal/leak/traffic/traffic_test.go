@@ -98,6 +98,35 @@ func TestTheJournalOfARunningServerHasEachItem(t *testing.T) {
 	})
 }
 
+func TestWhatTheJournalMayNotDeleteIsNotSent(t *testing.T) {
+	for _, variable := range []string{"XDG_CACHE_HOME", "HOME", "LocalAppData"} {
+		t.Setenv(variable, t.TempDir())
+	}
+
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		shipped := refserver.PasswordAuthentication("s3cret")
+		shipped.Shipped = true
+		source, err := embedded.StartInMemory(embedded.Options{Line: "3.2", Options: []refserver.Option{refserver.WithAuthentication(shipped)}})
+		g.Expect(err).To(Succeed())
+		defer source.Close()
+
+		source.Target().Undo = undo.NewLog("leaks")
+		defer fixtures.NewCleaner(t.Context(), 0, source.Target()).Finish()
+		c := NewClient(running{source})
+		defer c.Close()
+
+		for _, k := range Kinds() {
+			switch k.Item {
+			case "configuration", "content":
+				g.Expect(c.Obstacle(k)).To(ContainSubstring("may not delete"), k.Item)
+			case "subscription", "instance":
+				g.Expect(c.Obstacle(k)).To(BeEmpty(), k.Item)
+			}
+		}
+	})
+}
+
 func TestStalledClientsStayConnected(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
