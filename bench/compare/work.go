@@ -24,9 +24,9 @@ func workDefinitions() (all []definition) {
 	return all
 }
 
-// amountOf also finds the pushes in results up to 0.7.0, which have no other work.
+// amountOf also finds the pushes in results up to 0.7.0, which have no other work. All releases with results have counted pushes.
 func amountOf(run *result.Run, k result.WorkKind) result.Amount {
-	if run.Work == nil && k == result.Pushes && run.Pushes > 0 {
+	if run.Work == nil && k == result.Pushes {
 		return result.Amount{Total: float64(run.Pushes), Requests: run.Total.OK, Seconds: run.Load.Duration}
 	}
 	return run.Work[k]

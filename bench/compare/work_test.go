@@ -118,6 +118,16 @@ func TestWorkOfSeparateTests(t *testing.T) {
 	}
 }
 
+func TestAnEarlierResultWithoutPushes(t *testing.T) {
+	before := withWorkers(1000, 2)
+	before.Total.OK = 30_000
+	before.Load.Duration = 30
+	after := *before
+	after.Work = result.Work{result.Pushes: {Total: 5000, Requests: 30_000, Seconds: 30}}
+
+	NewWithT(t).Expect(compare.Results(before, &after).Reasons()).To(ContainElement("Pushes per request: from 0 to 0.167"))
+}
+
 func TestAClearChangeWithinTheToleranceIsNamed(t *testing.T) {
 	const name = "reads: CPU time of the server per request in µs"
 	for cpu, c := range map[float64]struct{ row, reason string }{

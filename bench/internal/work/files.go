@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 
 	"github.com/prometheus/procfs"
@@ -20,6 +21,7 @@ type logs map[string]os.FileInfo
 
 // openLogs returns the regular files to which processes append, or write their output. Linux has no exact count of the bytes that go to
 // files: wchar includes sockets, and write_bytes counts whole pages, in which a line more is lost.
+// It returns nil if there is no such file, and a process may write its log to a pipe or a terminal.
 func openLogs(ids []int) logs {
 	found := logs{}
 	for _, id := range ids {
@@ -36,7 +38,17 @@ func openLogs(ids []int) logs {
 			}
 		}
 	}
+
+	if len(found) == 0 && (len(ids) == 0 || slices.ContainsFunc(ids, mayHaveOutput)) {
+		return nil
+	}
 	return found
+}
+
+func mayHaveOutput(id int) bool {
+	output, _ := os.Readlink(fmt.Sprintf("/proc/%d/fd/1", id)) // the process may belong to another user
+	errorOutput, _ := os.Readlink(fmt.Sprintf("/proc/%d/fd/2", id))
+	return output != os.DevNull || errorOutput != os.DevNull
 }
 
 func isLog(id int, descriptor string) bool {
@@ -79,7 +91,9 @@ func (l logs) growthSince(before logs) (bytes float64, byName map[string]float64
 }
 
 // writtenBytes returns the size of the pages that processes have changed in any file. A page counts again once it has reached the disk.
-func writtenBytes(ids []int) (bytes int64) {
+// Linux counts nothing for a file system in memory, so 0 is known only for processes that use no such file system.
+func writtenBytes(ids []int) (bytes int64, isKnown bool) {
+	isReadable := false
 	for _, id := range ids {
 		process, err := procfs.NewProc(id)
 		if err != nil {
@@ -87,7 +101,19 @@ func writtenBytes(ids []int) (bytes int64) {
 		}
 		if counts, err := process.IO(); err == nil {
 			bytes += int64(counts.WriteBytes)
+			isReadable = true
 		}
 	}
-	return bytes
+	return bytes, bytes > 0 || (isReadable && !slices.ContainsFunc(ids, usesFilesInMemory))
+}
+
+// usesFilesInMemory looks at the working directory and the open files of a process.
+func usesFilesInMemory(id int) bool {
+	paths, _ := filepath.Glob(fmt.Sprintf("/proc/%d/fd/*", id)) // the pattern is valid
+	paths = append(paths, fmt.Sprintf("/proc/%d/cwd", id))
+
+	return slices.ContainsFunc(paths, func(path string) bool {
+		info, err := os.Stat(path)
+		return err == nil && (info.Mode().IsRegular() || info.IsDir()) && isInMemory(path)
+	})
 }

@@ -44,7 +44,7 @@ type Counter struct {
 type reading struct {
 	at     time.Time
 	counts map[result.WorkKind]count
-	logs   logs
+	logs   logs // nil if they cannot be counted
 }
 
 // count begins at any fixed moment.
@@ -70,7 +70,7 @@ func (c *Counter) read(ctx context.Context) reading {
 	if c.meter != nil && c.meter.Processes != nil {
 		ids := c.meter.Processes()
 		r.logs = openLogs(ids)
-		if written := writtenBytes(ids); written > 0 { // Linux counts nothing for a file system in memory
+		if written, isKnown := writtenBytes(ids); isKnown {
 			r.counts[result.FileBytes] = count{value: written}
 		}
 	}
@@ -109,7 +109,7 @@ func (c *Counter) Take(ctx context.Context, run *result.Run) {
 		}
 		run.Work[kind] = amountOf(total, err)
 	}
-	if len(c.last.logs) > 0 {
+	if c.last.logs != nil {
 		total, files, err := c.last.logs.growthSince(before.logs)
 		amount := amountOf(total, err)
 		amount.Files = files

@@ -2,6 +2,7 @@ package work
 
 import (
 	"context"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -75,4 +76,28 @@ func TestCountsOfTurns(t *testing.T) {
 
 	server.steps = 0
 	g.Expect(turn()[result.Rows].Unknown).To(ContainSubstring("restart"))
+}
+
+func TestNoWorkIsZeroOnlyWhereItCanBeCounted(t *testing.T) {
+	workOfSleep := func(directory string, output io.Writer) result.Work {
+		process := exec.CommandContext(t.Context(), "sleep", "600")
+		process.Dir = directory
+		process.Stdout = output
+		NewWithT(t).Expect(process.Start()).To(Succeed())
+		t.Cleanup(func() { process.Wait() })
+
+		server := &standIn{}
+		run := &result.Run{Total: result.Operation{Counts: result.Counts{OK: 2}}}
+		Start(t.Context(), server, meter.Process(process.Process.Pid), server).Take(t.Context(), run)
+		return run.Work
+	}
+	g := NewWithT(t)
+
+	silent := workOfSleep("/proc", nil)
+	g.Expect(silent[result.LogBytes].IsKnown()).To(BeTrue())
+	g.Expect(silent[result.FileBytes].IsKnown()).To(BeTrue())
+
+	hidden := workOfSleep("/dev/shm", io.Discard)
+	g.Expect(hidden).NotTo(HaveKey(result.LogBytes), "its output is a pipe")
+	g.Expect(hidden).NotTo(HaveKey(result.FileBytes), "its directory is in memory")
 }
