@@ -168,8 +168,10 @@ func (t *setTest) add(ctx context.Context, s *scenario.Scenario, remaining int, 
 
 	c, err := t.measure(ctx, s, length, &t.set)
 
-	// A pause of one process or a late compilation does not happen twice. The second test needs no correction for the other scenarios.
-	if err == nil && c.Outcome() == compare.Worse && !t.hasRegression {
+	// A pause of one process, a late compilation or the clean-up after an earlier scenario does not happen twice. The second test needs no
+	// correction for the other scenarios.
+	seemsWorse := c.Outcome() == compare.Worse || c.HasUnexplainedWork()
+	if err == nil && seemsWorse && !t.hasRegression {
 		t.Notify(s.Name + ": seems worse, so it runs again")
 		c, err = t.measure(ctx, s, length, &compare.Set{Scenarios: 1, Max: t.set.Max})
 		t.hasRegression = err == nil && c.Outcome() == compare.Worse

@@ -42,6 +42,8 @@ type Figure struct {
 	inSet, leadsScenario bool
 	// probablyWorse is true if the evidence is too weak for the verdict Worse, but too strong to let the server pass.
 	probablyWorse bool
+	// hasLargeTotal is true if only the totals show more work. New is then the value of the totals.
+	hasLargeTotal bool
 	// stillGrowing is true if a longer test may show that the figure is worse.
 	stillGrowing bool
 	// allowedChange is the largest change with which the figure is the same, as a fraction of Old.

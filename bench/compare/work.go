@@ -117,17 +117,20 @@ func (t trial) compareWork(d definition) (f Figure, known bool) {
 	noise := f.Old*(t.workNoiseFactor(d.work, before, after)-1) + background
 	allowed := f.Old * t.maxRegression
 
+	// The trimmed slices lack the bursts, so the upper bound must cover the totals.
+	totalChange := after.sum().PerRequest() - f.Old
+	upperBound := max(change.mean+margin, totalChange)
+
 	if f.Old > 0 {
 		f.Low = max(-1, (change.mean-margin)/f.Old)
-		f.High = max(-1, (change.mean+margin)/f.Old)
+		f.High = max(-1, upperBound/f.Old)
 		f.allowedChange = t.maxRegression
 		f.noiseFactor = 1 + noise/f.Old
 	} else {
-		f.detectionLimit = max(noise, change.mean+margin)
+		f.detectionLimit = max(noise, upperBound)
 	}
 
 	// The totals must agree with the slices. A server that does the same work in fewer bursts has less work in most slices.
-	totalChange := after.sum().PerRequest() - f.Old
 	totalsAgree := math.Abs(totalChange) > noise && totalChange*change.mean > 0
 	counts := totalsAgree && t.canJudge(d.work)
 	if counts {
@@ -135,15 +138,28 @@ func (t trial) compareWork(d definition) (f Figure, known bool) {
 	}
 
 	f.Verdict = f.Outcome(t.minChange)
-	if f.Verdict == Same && max(change.mean+margin, totalChange) > allowed {
+	if f.Verdict == Same && upperBound > allowed {
 		f.Verdict = Unresolved
 		f.probablyWorse = counts && change.mean-margin > max(noise, allowed)
 		f.stillGrowing = counts && change.mean > max(noise, allowed)
+	}
+
+	hasSlices := t.design == paired && !isOfWholeTests
+	if hasSlices && f.Verdict != Worse && totalChange > max(allowed, noise+workLimits[d.work].usualBurst(before)) {
+		f.New = f.Old + totalChange
+		f.probablyWorse = true
+		f.hasLargeTotal = true
 	}
 	if f.Verdict == Worse {
 		f.file = t.fileThatExplains(change.mean, before, after)
 	}
 	return f, true
+}
+
+// HasUnexplainedWork reports whether the new server has done far more work in total, although most of its turns do not show that.
+// Such bursts keep it from passing. A second test shows whether they come again.
+func (c Comparison) HasUnexplainedWork() bool {
+	return slices.ContainsFunc(c.Figures, func(f Figure) bool { return f.hasLargeTotal })
 }
 
 // canJudge is false for the files of a running server at different times, when it may have had other users.

@@ -10,7 +10,7 @@ type workLimit struct {
 	perRequest float64
 	// perSecond is for timers, and for the writes that are read back.
 	perSecond float64
-	// burst is for what happens once in a while. It applies only to whole tests, because slices with a burst are trimmed.
+	// burst is for what happens once in a while. It applies only to totals, because slices with a burst are trimmed.
 	burst float64
 }
 
@@ -37,6 +37,16 @@ func (l workLimit) background(old result.Amount, withBurst bool) float64 {
 		total += l.burst
 	}
 	return l.perRequest + total/float64(old.Requests)
+}
+
+// usualBurst returns by how much a burst can raise the total of an equal server, per request. Two servers can differ by one of the bursts
+// that the old server has.
+func (l workLimit) usualBurst(old amounts) float64 {
+	largest := l.burst
+	for _, turn := range old {
+		largest = max(largest, turn.Total)
+	}
+	return largest / float64(old.sum().Requests)
 }
 
 // usualWorkFactor returns the factor of the table for the design.

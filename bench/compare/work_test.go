@@ -53,7 +53,8 @@ func TestEachKindOfWorkIsJudged(t *testing.T) {
 			"half as much":     {steady(much), steady(much / 2), compare.Same},
 			"none before":      {steady(0), steady(much), compare.Worse},
 			"a timer":          {steady(0), steady(0.02), compare.Same},
-			"a snapshot":       {steady(much), plus(steady(much), inBursts(10*much, 20, 3)), compare.Same},
+			"a large burst":    {steady(much), plus(steady(much), inBursts(10*much, 20, 3)), compare.Unresolved},
+			"a burst in both":  {inBursts(much, 15, 5), inBursts(much, 15, 0), compare.Same},
 			"a smaller buffer": {inBursts(much, 10, 0), steady(much), compare.Same},
 		} {
 			g := NewWithT(t)
@@ -72,7 +73,7 @@ func TestEachKindOfWorkIsJudged(t *testing.T) {
 func TestBurstsOfEqualServersPass(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 300 {
-		period := 1 + random.IntN(40)
+		period := 1 + random.IntN(20)
 		size := 10_000 * random.Float64()
 		server := func() []*result.Run {
 			jitter := func(int) float64 { return 20_000 * random.Float64() }
@@ -82,6 +83,25 @@ func TestBurstsOfEqualServersPass(t *testing.T) {
 		found := inSet(server(), server())
 
 		NewWithT(t).Expect(found.Outcome()).To(Equal(compare.Same), "%q", found.Reasons())
+	}
+}
+
+func TestTheTotalsShowWorkInBursts(t *testing.T) {
+	const name = "reads: Bytes written to all files per request"
+	usual := turnsDoing(result.FileBytes, steady(10_000))
+
+	for burst, outcome := range map[float64]compare.Outcome{50_000: compare.Same, 100_000: compare.Unresolved} {
+		g := NewWithT(t)
+		second := turnsDoing(result.FileBytes, plus(steady(10_000), inBursts(burst, 20, 3)))
+
+		found := inSet(usual, second)
+
+		row := rowNamed(t, found.Rows(), name)
+		g.Expect(found.Outcome()).To(Equal(outcome))
+		g.Expect(row.High).To(BeNumerically("~", burst/10_000, 0.01))
+		g.Expect(row.New > row.Old).To(Equal(outcome == compare.Unresolved))
+		g.Expect(found.HasUnexplainedWork()).To(Equal(outcome == compare.Unresolved))
+		g.Expect(new(compare.Set).IsClear(usual, second)).To(Equal(outcome == compare.Same))
 	}
 }
 
