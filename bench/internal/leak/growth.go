@@ -41,6 +41,8 @@ func (f figure) isClass() bool {
 
 func (f figure) isMemory() bool { return f.isResident() || f == direct || f == liveHeap }
 
+func (f figure) isResource() bool { return f == threads || f == sockets || f == files }
+
 func (f figure) isResident() bool { return f == resident || f == residentOfJVM }
 
 // limit returns the largest excess that counts as noise.

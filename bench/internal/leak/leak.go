@@ -7,6 +7,7 @@ package leak
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -51,6 +52,8 @@ type Search struct {
 	first    growth
 	firstEnd time.Time
 	outcome  compare.Leaks
+	// hasExceededLimit is true once a figure has exceeded its limit in all three rounds.
+	hasExceededLimit bool
 }
 
 // Begin tests clients that stop reading, and sends the first round. The caller may then use the servers, and must call Finish.
@@ -125,10 +128,10 @@ func (s *Search) judge(ctx context.Context) error {
 	suspects := filter(first.figures(), func(f figure) bool { return f != liveHeap && first.exceeds(f) && s.first.newServerGrows(f) })
 
 	found, err := s.confirm(ctx, now, suspects)
-	if err == nil && len(found) == 0 {
+	s.outcome.Found = append(s.outcome.Found, found...)
+	if err == nil && !s.hasExceededLimit {
 		s.note(describeLimits(first, s.kinds))
 	}
-	s.outcome.Found = append(s.outcome.Found, found...)
 	return err
 }
 
@@ -154,11 +157,29 @@ func (s *Search) confirm(ctx context.Context, now readings, suspects []figure) (
 		return nil, err
 	}
 
-	confirmed := filter(suspects, func(f figure) bool { return last.confirms(second, f) })
-	if len(confirmed) == 0 && len(suspects) > 0 {
-		s.note("could have gone unseen: a leak of what grew in each round, but slower than the number of items: " + nameFigures(suspects))
+	return describe(s.judgeLastRound(second, last, suspects), last, parts), nil
+}
+
+// judgeLastRound gets the figures that have exceeded their limits in all rounds, and returns the figures that are leaks.
+func (s *Search) judgeLastRound(before, last growth, exceeding []figure) (confirmed []figure) {
+	if len(exceeding) == 0 {
+		return nil
 	}
-	return describe(confirmed, last, parts), nil
+
+	s.hasExceededLimit = true
+	confirmed = filter(exceeding, func(f figure) bool { return last.confirms(before, f) })
+	if len(confirmed) > 0 {
+		return confirmed
+	}
+
+	// A cache of objects or memory may still be filling. No healthy pool has so many threads, sockets or files.
+	const slower = "grew in each round, but slower than the number of items: "
+	if resources := filter(exceeding, figure.isResource); len(resources) > 0 {
+		s.doubt(errors.New("the new server may leak what " + slower + nameFigures(resources)))
+	} else {
+		s.note("could have gone unseen: a leak of what " + slower + nameFigures(exceeding))
+	}
+	return nil
 }
 
 // judgeSecondRound repeats its round once if the clean-up after the scenarios may have hidden a leak.

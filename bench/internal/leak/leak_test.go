@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -132,6 +133,25 @@ func TestOnlyGrowthWithTheItemsIsALeak(t *testing.T) {
 	}
 }
 
+func TestLimitsAreNamedOnlyIfTheyHold(t *testing.T) {
+	g := NewWithT(t)
+	limits := ContainElement(ContainSubstring("no new leak above"))
+	byRound := func(f figure) model {
+		return model{holds: func(m *model) reading { return reading{f: 10 * float64(len(m.batches))} }}
+	}
+
+	g.Expect(searchModels(t, keepsNothing, keepsNothing).Notes).To(limits)
+
+	objects := searchModels(t, keepsNothing, byRound("Entry"))
+	g.Expect(objects.Notes).To(ConsistOf(HavePrefix("could have gone unseen")))
+
+	for _, f := range []figure{threads, sockets, files} {
+		found := searchModels(t, keepsNothing, byRound(f))
+		g.Expect(found.Notes).NotTo(limits)
+		g.Expect(found.Doubts).To(ConsistOf(HaveSuffix(string(f))))
+	}
+}
+
 func TestAPoolThatVariesIsNoLeak(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	pool := model{holds: func(*model) reading { return reading{"Buffer": 5000 * random.Float64()} }}
@@ -168,6 +188,11 @@ func TestOnlyAnUnboundedQueueOfPushesIsALeak(t *testing.T) {
 			return failures{}
 		})
 
-		NewWithT(t).Expect(fmt.Sprint(s.outcome.Found)).To(Equal(expected))
+		g := NewWithT(t)
+		g.Expect(fmt.Sprint(s.outcome.Found)).To(Equal(expected))
+
+		s.first.from, _ = s.read(t.Context())
+		g.Expect(s.judge(t.Context())).To(Succeed())
+		g.Expect(strings.Contains(fmt.Sprint(s.outcome.Notes), "no new leak")).To(Equal(limit <= 30_000))
 	}
 }

@@ -74,7 +74,7 @@ func (s *Search) judgeStall(ctx context.Context, push func(changes int) failures
 	}
 
 	const pushes = lastRoundFactor * changesInRound * traffic.StalledClients
-	for _, f := range filter(suspects, func(f figure) bool { return last.confirms(before, f) }) {
+	for _, f := range s.judgeLastRound(before, last, suspects) {
 		s.outcome.Found = append(s.outcome.Found, compare.Leak{
 			What: string(f), Item: "push to a client that does not read",
 			Old: math.Round(max(0, last.of(oldSide, f)) / pushes), New: last.of(newSide, f) / pushes,
