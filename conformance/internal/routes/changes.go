@@ -27,7 +27,13 @@ type declared struct {
 }
 
 func (d declared) String() string { return strings.Join(d.permissions, " or ") }
-func (d declared) isOpen() bool   { return slices.Contains(d.permissions, noPermission) }
+
+func (d declared) isOpen() bool {
+	return slices.Contains(d.permissions, noPermission) || strings.Contains(d.String(), escapesFilter)
+}
+
+// escapesFilter follows the permission of a route with Route.EscapesFilter.
+const escapesFilter = " (not checked, because the filter of Nacos does not find this mapping)"
 
 func keyOf(r Route) string { return variableName.ReplaceAllString(r.String(), "{$1") }
 
@@ -35,9 +41,14 @@ func keyOf(r Route) string { return variableName.ReplaceAllString(r.String(), "{
 func (l *List) byKey(other *List) map[string]declared {
 	all := map[string]declared{}
 	for _, r := range l.Routes {
+		permission := r.Permission.with(l.Defaults).with(other.Defaults).text(l.Defaults, other.Defaults)
+		if r.EscapesFilter {
+			permission += escapesFilter
+		}
+
 		d := all[keyOf(r)]
 		d.route = r
-		d.permissions = append(d.permissions, r.Permission.with(l.Defaults).with(other.Defaults).text(l.Defaults, other.Defaults))
+		d.permissions = append(d.permissions, permission)
 
 		slices.Sort(d.permissions)
 		d.permissions = slices.Compact(d.permissions)

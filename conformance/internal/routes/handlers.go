@@ -3,6 +3,7 @@ package routes
 import (
 	"cmp"
 	"maps"
+	"net/http"
 	"path"
 	"regexp"
 	"slices"
@@ -13,9 +14,13 @@ const (
 	spring         = "org/springframework/"
 	springWeb      = spring + "web/bind/annotation/"
 	requestMapping = springWeb + "RequestMapping"
+	component      = spring + "stereotype/Component"
+	bean           = spring + "context/annotation/Bean"
 
 	securedClass   = "com/alibaba/nacos/auth/annotation/Secured"
 	requestHandler = "com/alibaba/nacos/core/remote/RequestHandler"
+	invokeSource   = "com/alibaba/nacos/core/remote/grpc/InvokeSource"
+	methodsCache   = "com/alibaba/nacos/core/code/ControllerMethodsCache"
 )
 
 // list returns the routes of all candidates.
@@ -27,6 +32,7 @@ func (p *classPath) list() *List {
 		}
 	}
 
+	madeByMethods := p.resultsOfBeanMethods()
 	for _, name := range p.candidates {
 		c := p.find(name)
 		if c == nil || c.flags&flagAbstract != 0 {
@@ -34,16 +40,44 @@ func (p *classPath) list() *List {
 		}
 
 		hierarchy := p.reachable(c, func(c *class) []string { return append([]string{c.super}, c.interfaces...) })
-		l.Routes = append(l.Routes, grpcRoutes(hierarchy)...)
-		if p.isController(hierarchy) {
+		has := p.annotationsOf(hierarchy)
+		if has[component] || has[spring+"stereotype/Service"] || madeByMethods[name] {
+			l.Routes = append(l.Routes, grpcRoutes(hierarchy)...)
+		}
+		if isController(has) {
 			l.Routes = append(l.Routes, httpRoutes(hierarchy)...)
 		}
+	}
+
+	// A build without that class finds its permissions in an unknown way.
+	hasKnownFilter := p.find(methodsCache) != nil
+	for i := range l.Routes {
+		l.Routes[i].EscapesFilter = l.Routes[i].EscapesFilter && hasKnownFilter
 	}
 
 	slices.SortStableFunc(l.Routes, func(a, b Route) int {
 		return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.String(), b.String()), cmp.Compare(a.Handler, b.Handler))
 	})
 	return l
+}
+
+// resultsOfBeanMethods returns the classes that are beans without an annotation of their own.
+func (p *classPath) resultsOfBeanMethods() map[string]bool {
+	results := map[string]bool{}
+	for _, name := range p.candidates {
+		c := p.find(name)
+		if c == nil {
+			continue
+		}
+
+		for _, method := range c.methods {
+			if _, makesBean := method.annotations[bean]; makesBean {
+				_, result, _ := strings.Cut(method.descriptor, ")L")
+				results[strings.TrimSuffix(result, ";")] = true
+			}
+		}
+	}
+	return results
 }
 
 // joined returns one text for all orders of an array.
@@ -82,15 +116,25 @@ func grpcRoutes(hierarchy []*class) []Route {
 		for _, method := range c.methods {
 			// Nacos reads the bridge method, to which the compiler copies the annotations.
 			if method.name == "handle" && strings.HasPrefix(method.descriptor, "(Lcom/alibaba/nacos/api/remote/request/Request;") {
-				return []Route{{Path: simpleName(request[1]), Permission: permissionOf(method), Handler: simpleName(hierarchy[0].name) + ".handle"}}
+				permission := withSources(permissionOf(method), hierarchy[0])
+				return []Route{{Path: simpleName(request[1]), Permission: permission, Handler: simpleName(hierarchy[0].name) + ".handle"}}
 			}
 		}
 	}
 	return nil
 }
 
-// isController also follows annotations on annotations. Up to Spring 5, any component with a mapping is a controller.
-func (p *classPath) isController(hierarchy []*class) bool {
+// withSources adds the kinds of connections to which a handler is limited, such as those of the cluster.
+func withSources(permission Permission, handler *class) Permission {
+	sources := handler.annotations[invokeSource]["source"]
+	if len(sources) == 0 {
+		return permission
+	}
+	return Permission{"source": joined(sources)}.with(permission)
+}
+
+// annotationsOf also follows annotations on annotations.
+func (p *classPath) annotationsOf(hierarchy []*class) map[string]bool {
 	has := map[string]bool{}
 	for _, c := range hierarchy {
 		for _, annotated := range p.reachable(c, func(c *class) []string { return slices.Collect(maps.Keys(c.annotations)) }) {
@@ -99,7 +143,12 @@ func (p *classPath) isController(hierarchy []*class) bool {
 			}
 		}
 	}
-	return has[springWeb+"RestController"] || has[spring+"stereotype/Controller"] || (has[spring+"stereotype/Component"] && has[requestMapping])
+	return has
+}
+
+// isController gets the annotations of a class. Up to Spring 5, any component with a mapping is a controller.
+func isController(has map[string]bool) bool {
+	return has[springWeb+"RestController"] || has[spring+"stereotype/Controller"] || (has[component] && has[requestMapping])
 }
 
 // httpRoutes returns the routes of a controller, with the mappings that it inherits.
@@ -127,7 +176,10 @@ func httpRoutes(hierarchy []*class) (all []Route) {
 			isMapped[id] = true
 
 			route := Route{Permission: permissionOf(called[id]), Handler: simpleName(hierarchy[0].name) + "." + method.name}
+			filtered := filteredRoutes(hierarchy[0].annotations[requestMapping], mappingOf(called[id]))
 			for _, r := range combine(route, ofClass, mapping) {
+				r.EscapesFilter = r.Permission != nil && !slices.Contains(filtered, r.Name())
+
 				isRepeated := slices.ContainsFunc(all, func(other Route) bool { return other.String() == r.String() })
 				if !isRepeated || method.flags&flagBridge == 0 {
 					all = append(all, r)
@@ -136,6 +188,24 @@ func httpRoutes(hierarchy []*class) (all []Route) {
 		}
 	}
 	return all
+}
+
+// filteredRoutes returns the names of the routes at which the filter of Nacos finds a handler. Unlike Spring, the filter reads only the
+// element "value", needs a mapping on the class, adds no slash, and takes GET for a mapping without a method.
+// Source: nacos 3.2.2 core/code/ControllerMethodsCache.java
+func filteredRoutes(ofClass, ofMethod annotation) (names []string) {
+	if ofMethod == nil {
+		return nil
+	}
+
+	for _, method := range distinctOr(http.MethodGet, ofMethod["method"]) {
+		for _, prefix := range ofClass["value"] {
+			for _, rest := range distinctOr("", ofMethod["value"]) {
+				names = append(names, method+" "+prefix+rest, method+" "+prefix+rest+"/")
+			}
+		}
+	}
+	return names
 }
 
 // mappingOf returns the mapping of a method in the form of a RequestMapping, or nil.
@@ -158,6 +228,10 @@ func combine(route Route, ofClass, ofMethod annotation) (all []Route) {
 			for _, rest := range distinctOr("", ofMethod["value"], ofMethod["path"]) {
 				route.Method = method
 				route.Path = path.Join("/", prefix, rest)
+				if strings.HasSuffix(prefix+rest, "/") && route.Path != "/" { // since Spring 6, that is another path
+					route.Path += "/"
+				}
+
 				all = append(all, route)
 			}
 		}

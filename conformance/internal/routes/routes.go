@@ -25,6 +25,8 @@ type Route struct {
 	Conditions string `json:"conditions,omitempty"`
 	// Permission is nil if the handler declares none.
 	Permission Permission `json:"permission"`
+	// EscapesFilter is true if the filter of Nacos does not find the handler of a request, and so checks no permission.
+	EscapesFilter bool `json:"escapesFilter,omitempty"`
 	// Handler names the class and the method. It is not compared.
 	Handler string `json:"handler"`
 }
@@ -32,7 +34,7 @@ type Route struct {
 // anyMethod is the method of a mapping that names none.
 const anyMethod = "ANY"
 
-// Permission has the elements of the annotation Secured.
+// Permission has the elements of the annotations Secured and InvokeSource.
 type Permission map[string]string
 
 // Name returns the method with the path, or the payload type.

@@ -22,8 +22,18 @@ func linesOf(t *testing.T, jars ...string) (lines []string) {
 	return lines
 }
 
-func TestMappingsAndHandlers(t *testing.T) {
+func handlerWith(annotations Annotations) Class {
 	const handle = "(Lcom/alibaba/nacos/api/remote/request/Request;LMeta;)LResponse;"
+	return Class{
+		Name: "a/Handler", Super: requestHandler, Signature: "L" + requestHandler + "<La/OrderRequest;La/OrderResponse;>;", Annotations: annotations,
+		Methods: []Method{
+			{Name: "handle", Descriptor: "(I)V"},
+			{Name: "handle", Descriptor: handle, Annotations: Annotations{Secured: {"action": {"WRITE"}}}},
+		},
+	}
+}
+
+func TestMappingsAndHandlers(t *testing.T) {
 	jar := Jar(t,
 		Class{Name: Secured, Flags: flagAbstract, Methods: []Method{{Name: "action", Default: []string{"READ"}}}},
 		Class{Name: "a/Base", Flags: flagAbstract, Annotations: Annotations{"a/Api": nil}, Methods: []Method{
@@ -31,17 +41,14 @@ func TestMappingsAndHandlers(t *testing.T) {
 			{Name: "overridden", Annotations: Annotations{Web + "DeleteMapping": nil, Secured: nil}},
 		}},
 		Class{Name: "a/Api", Flags: flagAbstract, Annotations: Annotations{Web + "RestController": nil, "a/Api": nil}},
-		Class{Name: "a/Orders", Super: "a/Base", Annotations: Annotations{requestMapping: {"path": {"v1/"}}}, Methods: []Method{
+		Class{Name: "a/Orders", Super: "a/Base", Annotations: Annotations{requestMapping: {"path": {"v1"}}}, Methods: []Method{
 			{Name: "overridden"},
 			{Name: "put", Annotations: Annotations{Web + "PutMapping": {"value": {"", "one/{id}"}, "params": {"a=b"}}}},
 			{Name: "any", Annotations: Annotations{requestMapping: {"value": {"/any"}}, Secured: {"tags": {"b", "a"}}}},
 			{Name: "two", Annotations: Annotations{requestMapping: {"method": {"POST", "HEAD"}}}},
 		}},
 		Class{Name: "a/NoBean", Super: "a/NoBean", Methods: []Method{{Name: "get", Annotations: Annotations{Web + "GetMapping": nil}}}},
-		Class{Name: "a/Handler", Super: requestHandler, Signature: "L" + requestHandler + "<La/OrderRequest;La/OrderResponse;>;", Methods: []Method{
-			{Name: "handle", Descriptor: "(I)V"},
-			{Name: "handle", Descriptor: handle, Annotations: Annotations{Secured: {"action": {"WRITE"}}}},
-		}})
+		handlerWith(Annotations{component: nil}))
 
 	NewWithT(t).Expect(linesOf(t, jar)).To(ConsistOf("GET /v1 action=READ", "DELETE /v1 none", "PUT /v1?a=b none", "PUT /v1/one/{id}?a=b none",
 		"ANY /v1/any action=READ tags=a,b", "POST /v1 none", "HEAD /v1 none", "OrderRequest action=WRITE"))
@@ -135,6 +142,50 @@ func TestChanges(t *testing.T) {
 		}
 		NewWithT(t).Expect(causes).To(Equal(test.causes), name)
 		NewWithT(t).Expect(unprotected).To(BeEmpty(), name)
+	}
+}
+
+func TestEditsOfAnnotations(t *testing.T) {
+	controller := func(ofClass Elements, mapping string, ofMethod Elements) Class {
+		return Class{
+			Name: "a/Orders", Annotations: Annotations{Web + "RestController": nil, requestMapping: ofClass},
+			Methods: []Method{{Name: "add", Annotations: Annotations{Web + mapping: ofMethod, Secured: nil}}},
+		}
+	}
+	at := func(path string) Elements { return Elements{"value": {path}} }
+	listOf := func(classes ...Class) *List {
+		list, err := Read([]string{Jar(t, append(classes, Class{Name: methodsCache})...)})
+		NewWithT(t).Expect(err).To(Succeed())
+		return list
+	}
+
+	orders := controller(at("/a"), "PostMapping", at("/x"))
+	ofCluster := Elements{"source": {"cluster"}}
+	handler := handlerWith(Annotations{component: nil, invokeSource: ofCluster})
+	noComponent := handlerWith(Annotations{invokeSource: ofCluster})
+	factory := Class{Name: "a/Beans", Methods: []Method{{Name: "handler", Descriptor: "()La/Handler;", Annotations: Annotations{bean: nil}}}}
+
+	for name, test := range map[string]struct {
+		now    *List
+		causes []string
+	}{
+		"another split of the path":  {listOf(handler, controller(at("/a/x"), "PostMapping", nil)), nil},
+		"path in place of value":     {listOf(handler, controller(Elements{"path": {"/a"}}, "PostMapping", at("/x"))), []string{permissionGone}},
+		"no slash between the parts": {listOf(handler, controller(at("/a"), "PostMapping", at("x"))), []string{permissionGone}},
+		"no path on the class":       {listOf(handler, controller(nil, "PostMapping", at("/a/x"))), []string{permissionGone}},
+		"no method":                  {listOf(handler, controller(at("/a"), "RequestMapping", at("/x"))), []string{permissionGone, newRoute}},
+		"a slash at the end":         {listOf(handler, controller(at("/a"), "PostMapping", at("/x/"))), []string{routeGone, newRoute}},
+		"a handler for all sources":  {listOf(orders, handlerWith(Annotations{component: nil})), []string{otherPermission}},
+		"a handler that is no bean":  {listOf(orders, noComponent), []string{routeGone}},
+		"a bean from a method":       {listOf(orders, noComponent, factory), nil},
+	} {
+		differences, _ := test.now.Changes(listOf(orders, handler))
+
+		var causes []string
+		for _, d := range differences {
+			causes = append(causes, d.Cause)
+		}
+		NewWithT(t).Expect(causes).To(Equal(test.causes), name)
 	}
 }
 
