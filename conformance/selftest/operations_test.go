@@ -9,6 +9,9 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -69,4 +72,37 @@ func TestADescriptionIsEnoughForAGate(t *testing.T) {
 	g.Expect(broken.Checks).To(haveResult(refused, reports.Fail, "10002"))
 	g.Expect(broken.Checks).To(haveResult(probed, reports.Fail, "30000"))
 	g.Expect(broken.Checks).To(haveResult("custom.sweep.acme-get-note.grpc", reports.Pass, ""))
+}
+
+func TestADescribedRouteThatLosesItsLoginFailsItsOwnCheck(t *testing.T) {
+	const check = "custom.sweep.acme-get-note.http"
+	g := NewWithT(t)
+	operations := exampleOperations(t)
+
+	gate := func(isProtected bool, baseline *conformance.Baseline) (run *reports.Run, kept *conformance.Baseline) {
+		authentication := refserver.PasswordAuthentication("secret")
+		authentication.Admin = isProtected
+		kept = conformance.NewBaseline()
+
+		withServerOf(t, "3.2", []refserver.Option{refserver.WithAuthentication(authentication)}, func(t *testing.T, source *embedded.Source) {
+			target := source.Target()
+			target.User = "nacos"
+			target.Password = "secret"
+			g.Expect(target.LogIn(t.Context())).To(Succeed())
+
+			run = reports.Assemble(record(t, conformance.Options{
+				Source: source, Sweep: true, Options: engine.Options{Select: []string{check}}, Header: reports.Header{Line: "3.2"},
+				Keep: kept, Baseline: baseline, Operations: operations,
+			}))
+		})
+		return run, kept
+	}
+
+	_, kept := gate(true, nil)
+	same, _ := gate(true, kept)
+	g.Expect(same.Exit).To(Equal(reports.ExitExpected))
+
+	opened, _ := gate(false, kept)
+	g.Expect(opened.Exit).To(Equal(reports.ExitFailed))
+	g.Expect(causesOf(opened)).To(ContainElement("behaviour: The status 403 became 404"))
 }

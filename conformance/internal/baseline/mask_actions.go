@@ -58,7 +58,7 @@ func omitNamespaceOfOthers(_ *masker, p property) (any, bool) {
 }
 
 func maskSharedUsage(m *masker, p property) (any, bool) {
-	if isScopeOfAttempt(p.parent.values) || m.reader.Entries == AllEntries {
+	if isScopeOfAttempt(p.parent.values) || m.reader.hasOnlyOwnData() {
 		return nil, false
 	}
 	return keepType(m, p)

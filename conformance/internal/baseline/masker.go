@@ -145,7 +145,7 @@ func (m *masker) list(path string, list []any) []any {
 var itemProperties = []string{"dataId", "username", "role", "namespace", "serviceName", "groupName"}
 
 func (m *masker) isOfOthers(entry any) bool {
-	if m.reader.Entries == AllEntries || (m.reader.Entries == BuiltInEntries && m.isBuiltIn(entry)) {
+	if m.reader.hasOnlyOwnData() || (m.reader.Entries == BuiltInEntries && m.isBuiltIn(entry)) {
 		return false
 	}
 

@@ -184,3 +184,13 @@ func TestWhatEachMaskHidesAndStillShows(t *testing.T) {
 		})
 	}
 }
+
+func TestTheOwnDataOfAnUnrecordedRouteCountsWhateverItsNames(t *testing.T) {
+	for _, body := range []string{`{"members":[{"username":"alice","role":$}]}`, `{"usage":$}`} {
+		own := example{body: body, old: "1", reader: Reader{IsUnrecorded: true}}
+		NewWithT(t).Expect(own.agreesWith("2")).To(BeFalse(), body)
+
+		shared := example{body: body, old: "1", reader: Reader{IsUnrecorded: true, ShowsOthers: true}}
+		NewWithT(t).Expect(shared.agreesWith("2")).To(BeTrue(), body)
+	}
+}

@@ -46,6 +46,11 @@ const (
 	AllEntries                    // only for a server without other users
 )
 
+// hasOnlyOwnData reports whether the masks for the data of others are needless. The names of properties say nothing about an unrecorded route.
+func (r Reader) hasOnlyOwnData() bool {
+	return r.Entries == AllEntries || (r.IsUnrecorded && !r.ShowsOthers)
+}
+
 // comparedHeaders are the headers that clients read.
 var comparedHeaders = []string{"Content-Type", "Config-Type", "Content-Md5", "Isbeta", "Vipserver-Tag", "Encrypted-Data-Key"}
 

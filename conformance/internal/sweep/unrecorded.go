@@ -40,7 +40,12 @@ func (s *Sweep) newUnrecordedCases() map[string][]*testcase.Case {
 		if !s.line.Serves(r) {
 			continue
 		}
-		for _, c := range s.line.UnrecordedCases(r) {
+
+		cases := s.line.UnrecordedCases(r)
+		if s.options.HasLogin && r.Access != testcase.Anybody && !r.ChangesServer {
+			cases = append(cases, cases[0].WithoutToken())
+		}
+		for _, c := range cases {
 			byCheck[c.Check()] = append(byCheck[c.Check()], c)
 		}
 	}

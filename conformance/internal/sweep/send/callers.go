@@ -17,7 +17,7 @@ func (r *Run) sharedByCallers(c *testcase.Case) (sharedState, []testcase.Step) {
 	state := sharedState{area: area, name: testcase.CallersState, hasOwnSpace: true}
 
 	switch {
-	case c.Check() == testcase.NoTokenCheck:
+	case c.IsAnonymous():
 		return sharedState{area: area, hasOwnSpace: true}, nil
 	case c.Caller.Rights == nil:
 		return state, r.Line.Parse(area.States[testcase.CallersState])

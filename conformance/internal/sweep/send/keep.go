@@ -30,6 +30,10 @@ func (a *Attempt) WholeReader(r *description.Route, with description.Variables) 
 
 // isOutsideOwnNamespace reports whether a request is for the default namespace or for all, which have the data of others.
 func isOutsideOwnNamespace(r *description.Route, v description.Variables) bool {
+	if r.Area.Name == description.CustomArea { // the keys of a user's parameters can mean anything
+		return false
+	}
+
 	isOutside := func(key string) bool {
 		return r.Area.Parameters[key] != nil && !strings.HasPrefix(strings.ToLower(r.Area.Expand("{"+key+"}", v)), "tck-")
 	}

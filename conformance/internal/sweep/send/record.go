@@ -81,13 +81,15 @@ func (col *Collector) writeComparisons(cases []*testcase.Case, rec *engine.Recor
 
 // casesToSend returns the cases that the server can get. The ordinary requests come first, so that a slow server gets at least those.
 func (r *Run) casesToSend(ctx context.Context, cases []*testcase.Case) []*testcase.Case {
+	needsProtection := func(c *testcase.Case) bool { return c.Class == testcase.ByCaller && !c.IsAnonymous() }
+
 	var protected map[string]bool
-	if slices.ContainsFunc(cases, func(c *testcase.Case) bool { return c.Class == testcase.ByCaller }) {
+	if slices.ContainsFunc(cases, needsProtection) {
 		protected = r.protectedAPIs(ctx, r.Oracle.Standard.Ordinary)
 	}
 
 	cases = slices.DeleteFunc(slices.Clone(cases), func(c *testcase.Case) bool {
-		isOpen := c.Class == testcase.ByCaller && !protected[c.Route.AuthSwitch()]
+		isOpen := needsProtection(c) && !protected[c.Route.AuthSwitch()]
 		return isOpen || !r.Deployment.CanGet(c)
 	})
 	slices.SortStableFunc(cases, func(a, b *testcase.Case) int { return cmp.Compare(a.Rank(), b.Rank()) })

@@ -58,6 +58,12 @@ func (l *Line) UnrecordedCases(r *description.Route) []*Case {
 	return all
 }
 
+// WithoutToken returns the request of an ordinary case without a token, for the check of its own route.
+func (c *Case) WithoutToken() *Case { return c.sentBy(&nobody, c.Check(), nobody.description) }
+
+// IsAnonymous reports whether a case has no token, and so needs no accounts. Only a baseline judges such a case.
+func (c *Case) IsAnonymous() bool { return c.Caller == &nobody }
+
 // lifeCycleCases returns the ordinary request in each further state.
 func (l *Line) lifeCycleCases(base *Case) (all []*Case) {
 	r := base.Route
