@@ -2,6 +2,7 @@ package reports
 
 import (
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"regexp"
 	"slices"
@@ -39,8 +40,11 @@ func (r *Run) newResults() []CheckResult {
 func titleOfChecks(p Problem) string {
 	first := p.Checks[0]
 	route := first.route()
-	if route == "" || !failed(first.Verdict) || len(p.routes()) > 1 || strings.Contains(p.Title, route) {
+	if route == "" || !failed(first.Verdict) || strings.Contains(p.Title, route) {
 		return p.Title
+	}
+	if others := len(p.routes()) - 1; others > 0 {
+		return fmt.Sprintf("%s (at %s and %d more)", p.Title, route, others)
 	}
 
 	var properties []string
