@@ -17,7 +17,7 @@ const changesInRound = 8
 func (s *Search) testStall(ctx context.Context, clients [2]*traffic.Client) {
 	var stalls [2]*traffic.Stall
 	errs := onBoth(func(side int) (err error) {
-		stalls[side], err = clients[side].Stall(ctx)
+		stalls[side], err = clients[side].Stall(ctx, traffic.StalledClients)
 		return err
 	})
 	defer stalls[oldSide].Close(ctx)

@@ -76,7 +76,7 @@ func (c *Client) Obstacle(k Kind) string {
 	switch {
 	case k.over == overGRPC && c.target.GRPC == "":
 		return "a server has no gRPC port"
-	case k.over != overGRPC && c.target.HTTP == "":
+	case (k.over != overGRPC || k.row.isStalled) && c.target.HTTP == "":
 		return "a server has no HTTP port"
 	case k.over == overV1 && c.source.Feature(api.V1.Client) != fixtures.Answered:
 		return "a server has no HTTP API v1"
@@ -137,6 +137,8 @@ func (c *Client) Send(ctx context.Context, k Kind, count int) error {
 	switch {
 	case k.row.isHeld:
 		return c.sendHeld(ctx, items)
+	case k.row.isStalled:
+		return c.sendUnread(ctx, count)
 	case endsWithConnection:
 		size := cmp.Or(k.row.perConnection, usualPerConnection)
 		return each(ctx, (len(items)+size-1)/size, func(n int) error { return c.visit(ctx, k, items[n*size:min(len(items), (n+1)*size)]) })
@@ -164,19 +166,13 @@ func (c *Client) visit(ctx context.Context, k Kind, items []item) error {
 		return err
 	}
 
-	for _, s := range k.row.create {
-		for _, i := range items {
-			if err := conn.send(ctx, s(i), k.row.mayBeRefused); err != nil {
-				conn.close()
-				return err
-			}
-		}
-	}
-	if k.row.ignoresPushes {
+	err = conn.sendInOrder(ctx, items, k.row.create...)
+	if err == nil && k.row.ignoresPushes {
 		err = conn.awaitPushes(ctx, len(items))
 	}
+	err = cmp.Or(err, conn.sendInOrder(ctx, items, k.row.beforeEnd...))
 
-	if k.leaving == expired {
+	if err == nil && k.leaving == expired {
 		conn.grpc.FallSilent()
 		c.closeAfter(longestSilence, conn.close)
 	} else {

@@ -107,7 +107,7 @@ func (c *connection) close() {
 func (c *connection) stopReading() { c.resume.Store(new(make(chan struct{}))) }
 
 func (c *connection) receive(m wire.StreamMessage) {
-	if m.Type != wire.TypeOf(wire.NotifySubscriberRequest{}) {
+	if m.Type != wire.TypeOf(wire.NotifySubscriberRequest{}) && m.Type != wire.TypeOf(wire.ConfigChangeNotifyRequest{}) {
 		return
 	}
 
@@ -121,6 +121,18 @@ func (c *connection) awaitPushes(ctx context.Context, count int) error {
 	haveArrived := poll.Until(ctx, timeout, 20*time.Millisecond, func() bool { return c.pushes.Load() >= int64(count) })
 	if !haveArrived {
 		return fmt.Errorf("expected %d pushes within %s, found %d", count, timeout, c.pushes.Load())
+	}
+	return nil
+}
+
+// sendInOrder is sendAll with one request at a time.
+func (c *connection) sendInOrder(ctx context.Context, items []item, steps ...step) error {
+	for _, s := range steps {
+		for _, i := range items {
+			if err := c.send(ctx, s(i), i.kind.row.mayBeRefused); err != nil {
+				return err
+			}
+		}
 	}
 	return nil
 }
@@ -155,7 +167,7 @@ func (c *connection) send(ctx context.Context, r api.Request, mayBeRefused bool)
 	attemptsLeft := 6
 	poll.Until(ctx, timeout, 200*time.Millisecond, func() bool {
 		answer = c.exchange(ctx, r)
-		isDone = isSuccess(r, answer) || (mayBeRefused && !answer.IsMissing())
+		isDone = isSuccess(r, answer) || hasTooManyPatterns(answer) || (mayBeRefused && !answer.IsMissing())
 		attemptsLeft--
 		return isDone || attemptsLeft == 0
 	})
@@ -173,6 +185,13 @@ func (c *connection) send(ctx context.Context, r api.Request, mayBeRefused bool)
 // isSuccess knows that reads and long polls have no acknowledgement, and that those of accounts differ between releases.
 func isSuccess(r api.Request, a api.Answer) bool {
 	return a.Acknowledged() || (a.Status == http.StatusOK && (r.Method == http.MethodGet || a.JSON() == nil))
+}
+
+// hasTooManyPatterns reports the refusal of a fuzzy watch by a healthy server.
+// Source: nacos 3.2.2 api/src/main/java/com/alibaba/nacos/api/model/v2/ErrorCode.java
+func hasTooManyPatterns(a api.Answer) bool {
+	const patternOverLimit = 50310
+	return a.Type != "" && api.GRPC.Result(a).Code == patternOverLimit
 }
 
 func (c *connection) exchange(ctx context.Context, r api.Request) api.Answer {

@@ -4,6 +4,7 @@ package traffic
 import (
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -57,6 +58,8 @@ type row struct {
 	ways  []way
 	// Each step is sent for all items before the next step. Only deleted items get the steps of remove.
 	create, remove []step
+	// beforeEnd deletes the data that would outlast a connection that ends.
+	beforeEnd []step
 	// undo has the deletions over HTTP for the journal of a running server, with containers first.
 	undo []step
 	// perRequest is the number of items in one request, and perConnection the number of requests of a step on a connection that ends.
@@ -68,6 +71,8 @@ type row struct {
 	isSerial bool
 	// isHeld is true for long polls that the server holds. They have no steps.
 	isHeld bool
+	// isStalled is true for the pushes of a Stall. They have no steps.
+	isStalled bool
 	// ignoresPushes is true for clients that wait for a push of each item, and never acknowledge it.
 	ignoresPushes bool
 	// needsDisposable is true for accounts, and for writes that leave data which no request removes.
@@ -87,7 +92,6 @@ var (
 	deletedOverHTTP  = []way{{overHTTP, deleted}}
 	deletedOverBoth  = []way{{overHTTP, deleted}, {overGRPC, deleted}}
 	answeredOverBoth = []way{{overHTTP, answered}, {overGRPC, answered}}
-	endedOverGRPC    = []way{{overGRPC, deleted}, {overGRPC, disconnected}}
 	allOverGRPC      = []way{{overGRPC, deleted}, {overGRPC, disconnected}, {overGRPC, expired}}
 )
 
@@ -118,6 +122,11 @@ var table = []row{
 		create: []step{publish, onlyOverGRPC(listen(true))}, remove: []step{deleteConfig, onlyOverGRPC(listen(false))}, undo: []step{deleteConfig},
 	},
 	{
+		// On a connection that stays open, Nacos would retry these pushes during all scenarios.
+		item: "unacknowledged push of a configuration", count: few, ways: []way{{overGRPC, disconnected}, {overGRPC, expired}}, ignoresPushes: true,
+		create: []step{listen(true), publish}, beforeEnd: []step{deleteConfig}, undo: []step{deleteConfig},
+	},
+	{
 		item: "content", count: few, ways: deletedOverHTTP,
 		create: []step{publishAgain}, remove: []step{onceForEachWorker(deleteConfig)}, undo: []step{onceForEachWorker(deleteConfig)},
 	},
@@ -134,12 +143,23 @@ var table = []row{
 		create: []step{once(createUser), createRole}, remove: []step{deleteRole, once(deleteUser)},
 	},
 	{
-		item: "lock", count: few, ways: []way{{overGRPC, deleted}, {overGRPC, expired}}, needsDisposable: true,
+		item: "permission", count: few, ways: deletedOverHTTP, needsDisposable: true, needsLogin: true, isSerial: true,
+		create: []step{once(createUser), once(createRole), createPermission},
+		remove: []step{deletePermission, once(deleteRole), once(deleteUser)},
+	},
+	{
+		item: "lock", count: few, ways: allOverGRPC, needsDisposable: true,
 		create: []step{acquireLock}, remove: []step{releaseLock},
 	},
 	{
 		item: "fuzzy watch", count: few, perConnection: 1, ways: []way{{overGRPC, disconnected}},
-		create: []step{watchServices, watchConfigs},
+		create: []step{watchServices(sharedPattern, wire.WatchServices), watchConfigs(sharedPattern, wire.WatchServices)},
+	},
+	{
+		// These patterns use up the limit of the server for a minute.
+		item: "pattern of a fuzzy watch", count: few, ways: []way{{overGRPC, deleted}}, needsDisposable: true,
+		create: []step{watchServices(ownPattern, wire.WatchServices), watchConfigs(ownPattern, wire.WatchServices)},
+		remove: []step{watchServices(ownPattern, wire.CancelWatchServices), watchConfigs(ownPattern, wire.CancelWatchServices)},
 	},
 	{
 		item: "missing service", count: some, ways: answeredOverBoth,
@@ -159,15 +179,22 @@ var table = []row{
 		create: []step{subscribe(true)}, remove: []step{subscribe(false)}, undo: []step{deleteService},
 	},
 	{
-		item: "unacknowledged push", count: few, ways: endedOverGRPC, ignoresPushes: true,
+		item: "unacknowledged push", count: few, ways: allOverGRPC, ignoresPushes: true,
 		create: []step{subscribe(true), register}, remove: []step{subscribe(false), deregister}, undo: []step{deleteService},
+	},
+	{
+		item: "unread push", count: some, ways: []way{{overGRPC, disconnected}}, isStalled: true,
 	},
 	{
 		item: "instance", count: some, ways: slices.Concat(allOverGRPC, []way{{overHTTP, deleted}, {overHTTP, expired}}),
 		create: []step{register, listInstances}, remove: []step{deregister}, undo: []step{deleteService, deregister},
 	},
 	{
-		item: "batch of instances", count: few, ways: endedOverGRPC,
+		item: "instance with heartbeats", count: few, ways: []way{{overHTTP, deleted}, {overHTTP, expired}},
+		create: []step{register, beat}, remove: []step{deregister}, undo: []step{deleteService, deregister},
+	},
+	{
+		item: "batch of instances", count: few, ways: allOverGRPC,
 		create: []step{registerBatch}, remove: []step{deregister}, undo: []step{deleteService},
 	},
 	{

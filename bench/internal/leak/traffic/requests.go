@@ -130,6 +130,7 @@ func deleteService(i item) api.Request  { return i.api.DeleteService(i.service()
 func listInstances(i item) api.Request  { return i.api.ListInstances(i.service()) }
 func register(i item) api.Request       { return i.api.Register(i.instance()) }
 func deregister(i item) api.Request     { return i.api.Deregister(i.instance()) }
+func beat(i item) api.Request           { return i.api.Beat(i.instance()) }
 func updateInstance(i item) api.Request { return i.api.Update(i.instance().With("weight", "2")) }
 
 func registerBatch(i item) api.Request {
@@ -164,23 +165,30 @@ func subscribeOverUDP(i item) api.Request {
 	return r
 }
 
-// pattern is the same for all watches, because Nacos allows only 20 patterns.
-func (i item) pattern() *wire.Text {
-	return new(wire.Text(api.DefaultNamespace + ">>" + api.DefaultGroup + ">>" + i.client.prefix + "-watched*"))
+// Nacos allows only 20 patterns, so only a shared pattern gives each item a watch.
+func sharedPattern(i item) *wire.Text { return patternOf(i.client.prefix) }
+func ownPattern(i item) *wire.Text    { return patternOf(i.name()) }
+
+func patternOf(prefix string) *wire.Text {
+	return new(wire.Text(api.DefaultNamespace + ">>" + api.DefaultGroup + ">>" + prefix + "-watched*"))
 }
 
-func watchServices(i item) api.Request {
-	return api.Request{Payload: wire.NamingFuzzyWatchRequest{
-		Request: wire.NewRequest(wire.ModuleNaming), Namespace: new(wire.Text(api.DefaultNamespace)), GroupKeyPattern: i.pattern(),
-		ReceivedGroupKeys: []*wire.Text{}, WatchType: new(wire.Text(wire.WatchServices)), Initializing: true,
-	}}
+func watchServices(pattern func(item) *wire.Text, watchType wire.Text) step {
+	return func(i item) api.Request {
+		return api.Request{Payload: wire.NamingFuzzyWatchRequest{
+			Request: wire.NewRequest(wire.ModuleNaming), Namespace: new(wire.Text(api.DefaultNamespace)), GroupKeyPattern: pattern(i),
+			ReceivedGroupKeys: []*wire.Text{}, WatchType: &watchType, Initializing: true,
+		}}
+	}
 }
 
-func watchConfigs(i item) api.Request {
-	return api.Request{Payload: wire.ConfigFuzzyWatchRequest{
-		Request: wire.NewRequest(wire.ModuleConfig), GroupKeyPattern: i.pattern(),
-		ReceivedGroupKeys: []*wire.Text{}, WatchType: new(wire.Text(wire.WatchServices)), Initializing: true,
-	}}
+func watchConfigs(pattern func(item) *wire.Text, watchType wire.Text) step {
+	return func(i item) api.Request {
+		return api.Request{Payload: wire.ConfigFuzzyWatchRequest{
+			Request: wire.NewRequest(wire.ModuleConfig), GroupKeyPattern: pattern(i),
+			ReceivedGroupKeys: []*wire.Text{}, WatchType: &watchType, Initializing: true,
+		}}
+	}
 }
 
 func acquireLock(i item) api.Request { return api.Lock(wire.LockAcquire, i.name(), time.Minute) }
@@ -196,3 +204,13 @@ func createUser(i item) api.Request { return i.api.CreateAccount(api.User, i.use
 func deleteUser(i item) api.Request { return i.api.DeleteAccount(api.User, i.user()) }
 func createRole(i item) api.Request { return i.api.CreateAccount(api.Role, i.role(), "") }
 func deleteRole(i item) api.Request { return i.api.DeleteAccount(api.Role, i.role()) }
+
+// All permissions of a round have one role.
+func (i item) permission() url.Values {
+	return url.Values{"role": {i.withIndex(0).name()}, "resource": {i.name() + ":*:*"}, "action": {"r"}}
+}
+
+func createPermission(i item) api.Request {
+	return i.api.CreateAccount(api.Permission, i.permission(), "")
+}
+func deletePermission(i item) api.Request { return i.api.DeleteAccount(api.Permission, i.permission()) }

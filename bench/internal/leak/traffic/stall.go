@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	// StalledClients is the number of subscribers that stop reading.
+	// StalledClients is the number of subscribers that stop reading and stay connected.
 	StalledClients = 20
 	// A push has about 130 kB. Newer releases allow 1,024 characters of metadata for an instance.
 	stallInstances = 100
@@ -29,8 +29,20 @@ type Stall struct {
 	stop      context.CancelFunc
 }
 
-// Stall creates the service and its subscribers. The caller must call Close, also after an error.
-func (c *Client) Stall(ctx context.Context) (s *Stall, err error) {
+// sendUnread makes subscribers disconnect while the server has pushes that they have not read.
+func (c *Client) sendUnread(ctx context.Context, pushes int) error {
+	const pushesForEach = 5 // more than fit into the window of flow control
+
+	s, err := c.Stall(ctx, (pushes+pushesForEach-1)/pushesForEach)
+	defer s.Close(ctx)
+	if err != nil {
+		return err
+	}
+	return s.Push(ctx, min(pushes, pushesForEach))
+}
+
+// Stall creates the service and a number of subscribers that do not read. The caller must call Close, also after an error.
+func (c *Client) Stall(ctx context.Context, subscribers int) (s *Stall, err error) {
 	open, stop := context.WithCancel(c.open)
 	s = &Stall{stop: stop, instances: c.newItems(Kind{over: overHTTP, row: &row{}}, stallInstances)}
 	if c.target.GRPC == "" || c.target.HTTP == "" {
@@ -49,7 +61,7 @@ func (c *Client) Stall(ctx context.Context) (s *Stall, err error) {
 
 	s.changed = s.instances[0]
 	s.changed.api = api.GRPC
-	return s, each(ctx, 1+StalledClients, func(n int) error {
+	return s, each(ctx, 1+subscribers, func(n int) error {
 		conn, err := c.connect(ctx, s.changed)
 		if err != nil {
 			return err

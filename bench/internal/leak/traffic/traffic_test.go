@@ -48,7 +48,7 @@ func countData(s *refserver.Server) int {
 }
 
 func TestAllItemsComeAndGo(t *testing.T) {
-	for line, unsupported := range map[string][]string{"1.4": nil, "2.5": {"lock", "fuzzy watch"}, "3.2": nil} {
+	for line, unsupported := range map[string][]string{"1.4": nil, "2.5": {"lock", "fuzzy watch", "pattern of a fuzzy watch"}, "3.2": nil} {
 		synctest.Test(t, func(t *testing.T) {
 			g := NewWithT(t)
 			source := start(t, line)
@@ -118,7 +118,7 @@ func TestWhatTheJournalMayNotDeleteIsNotSent(t *testing.T) {
 
 		for _, k := range Kinds() {
 			switch k.Item {
-			case "configuration", "content":
+			case "configuration", "content", "unacknowledged push of a configuration":
 				g.Expect(c.Obstacle(k)).To(ContainSubstring("may not delete"), k.Item)
 			case "subscription", "instance":
 				g.Expect(c.Obstacle(k)).To(BeEmpty(), k.Item)
@@ -135,7 +135,7 @@ func TestStalledClientsStayConnected(t *testing.T) {
 		c := NewClient(source)
 		defer c.Close()
 
-		stall, err := c.Stall(t.Context())
+		stall, err := c.Stall(t.Context(), StalledClients)
 		g.Expect(err).To(Succeed())
 		g.Expect(stall.Push(t.Context(), 4)).To(Succeed())
 		g.Expect(source.Server().Subscribers()).To(HaveLen(1 + StalledClients))
@@ -143,6 +143,55 @@ func TestStalledClientsStayConnected(t *testing.T) {
 		stall.Close(t.Context())
 		g.Eventually(source.Server().Connections).Should(BeEmpty())
 		g.Expect(countData(source.Server())).To(Equal(before))
+	})
+}
+
+// sendKind sends a kind that the table must have.
+func sendKind(t *testing.T, c *Client, item string, leaves leaving, count int) {
+	g := NewWithT(t)
+	kinds := Kinds()
+	index := slices.IndexFunc(kinds, func(k Kind) bool { return k.Item == item && k.leaving == leaves })
+
+	g.Expect(index).NotTo(Equal(-1), "%s, %s", item, leaves)
+	g.Expect(c.Obstacle(kinds[index])).To(BeEmpty(), item)
+	g.Expect(c.Send(t.Context(), kinds[index], count)).To(Succeed(), item)
+}
+
+func TestSubscribersThatDoNotReadDisconnectWithinSeconds(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		source := start(t, "2.5")
+		c := NewClient(source)
+		defer c.Close()
+		began := time.Now()
+
+		sendKind(t, c, "unread push", disconnected, 10)
+
+		g.Expect(time.Since(began)).To(BeNumerically("~", 3*time.Second, 2*time.Second))
+		g.Eventually(source.Server().Connections).Should(BeEmpty())
+	})
+}
+
+func TestRareKindsAreAccepted(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		login := refserver.WithAuthentication(refserver.PasswordAuthentication("s3cret"))
+		source, err := embedded.StartInMemory(embedded.Options{Line: "3.2", Options: []refserver.Option{login}})
+		NewWithT(t).Expect(err).To(Succeed())
+		defer source.Close()
+
+		source.Target().User = "nacos"
+		source.Target().Password = "s3cret"
+		NewWithT(t).Expect(source.Target().LogIn(t.Context())).To(Succeed())
+		c := NewClient(source)
+		defer c.Close()
+
+		const beyondLimitOfPatterns = 25
+		for item, leaves := range map[string]leaving{
+			"unacknowledged push of a configuration": expired, "unacknowledged push": expired, "batch of instances": expired,
+			"pattern of a fuzzy watch": deleted, "lock": disconnected, "instance with heartbeats": expired, "permission": deleted,
+		} {
+			sendKind(t, c, item, leaves, beyondLimitOfPatterns)
+		}
 	})
 }
 
