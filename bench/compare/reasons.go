@@ -100,7 +100,7 @@ func (c Comparison) describeRuledOut() string {
 	return fmt.Sprintf("a regression above %.4g %% is ruled out, over all requests, for: %s", 100*c.maxRegression, strings.Join(names, ", "))
 }
 
-// leastCertainFigures returns, for each kind of figure, the unresolved one that could hide the largest regression.
+// leastCertainFigures returns, for each kind of figure and of work, the unresolved one that could hide the largest regression.
 func (c Comparison) leastCertainFigures() []Figure {
 	var chosen []Figure
 	for _, measured := range c.Figures {
@@ -108,7 +108,7 @@ func (c Comparison) leastCertainFigures() []Figure {
 			continue
 		}
 		f := measured.onEqualMachine()
-		index := slices.IndexFunc(chosen, func(other Figure) bool { return other.kind == f.kind })
+		index := slices.IndexFunc(chosen, func(other Figure) bool { return other.kind == f.kind && other.work == f.work })
 		if index < 0 {
 			chosen = append(chosen, f)
 		} else if f.isLessCertainThan(chosen[index]) {

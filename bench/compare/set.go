@@ -110,9 +110,24 @@ func (c Comparison) describeSetPass() []string {
 	lines := []string{fmt.Sprintf("a regression above %.4g %% is ruled out in each of %d scenarios, for: %s", 100*c.maxRegression, c.scenarios, decides)}
 	lines = append(lines, c.describeComparedWork()...)
 	for _, f := range c.leastCertainFigures() {
-		if f.kind == median {
-			lines = append(lines, fmt.Sprintf("could have gone unseen: %s: %s", f.Name, describeUpperBound(f)))
+		if f.kind == median || f.kind == work {
+			lines = append(lines, fmt.Sprintf("could have gone unseen: %s: %s%s", f.Name, describeUpperBound(f), c.describeHigherWork(f.work)))
 		}
 	}
 	return lines
+}
+
+// describeHigherWork names the scenarios in which a kind of work has grown by more than is allowed, but not clearly beyond its noise.
+func (c Comparison) describeHigherWork(k result.WorkKind) string {
+	var scenarios []string
+	for _, f := range c.Figures {
+		if f.kind == work && f.work == k && f.Low > minClearChange && f.Change() > c.maxRegression {
+			scenarios = append(scenarios, f.scenario+" "+formatChange(f.Change()))
+		}
+	}
+
+	if len(scenarios) == 0 {
+		return ""
+	}
+	return "; higher, within its noise: " + strings.Join(scenarios, ", ")
 }

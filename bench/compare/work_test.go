@@ -172,6 +172,28 @@ func TestAClearChangeWithinTheToleranceIsNamed(t *testing.T) {
 	}
 }
 
+func TestWorkWithinItsNoiseIsNamed(t *testing.T) {
+	g := NewWithT(t)
+	doing := func(factor float64) []*result.Run {
+		turns := turnsDoing(result.Pushes, steady(100*factor))
+		for _, turn := range turns {
+			turn.Work[result.FileBytes] = result.Amount{Total: 1e8 * factor, Requests: 50, Seconds: 0.5}
+		}
+		return turns
+	}
+
+	set := compare.Set{Scenarios: 3}
+	set.Add("reads", set.Compare(doing(1), doing(1)))
+	set.Add("writes", set.Compare(doing(1), doing(1.15)))
+	set.Add("push", set.Compare(doing(1), doing(1.18)))
+
+	for _, name := range []string{"Pushes per request", "Bytes written to all files per request"} {
+		g.Expect(set.Comparison().Reasons()).To(ContainElement(
+			"could have gone unseen: push: " + name + ": up to +18.0 %; higher, within its noise: writes +15.0 %, push +18.0 %"))
+		g.Expect(compare.InTurns(doing(1), doing(1.18)).Comparison.Reasons()).To(ContainElement("could have gone unseen: " + name + ": up to +18.0 %"))
+	}
+}
+
 func TestABufferedLogHidesNoOtherLog(t *testing.T) {
 	logging := func(lines, access workOfTurn) []*result.Run {
 		turns := turnsDoing(result.LogBytes, plus(lines, access))
