@@ -9,15 +9,12 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/prometheus/procfs"
-
 	"github.com/nacos-tck/nacos-tck/bench/internal/inspect"
 )
 
 // gauge reads the figures that both servers have.
 type gauge struct {
 	servers  [2]Server
-	jvms     [2][]inspect.JVM
 	commands []javaCommand
 	memory   figure
 }
@@ -40,13 +37,7 @@ func newGauge(ctx context.Context, servers [2]Server) (g *gauge, notes []string,
 	}
 
 	for _, command := range javaCommands {
-		errs := onBoth(func(side int) (err error) {
-			if g.jvms[side], err = inspect.JVMs(servers[side].Source); err != nil {
-				return err
-			}
-			return reading{}.addJVMs(ctx, g.jvms[side], command)
-		})
-
+		errs := onBoth(func(side int) error { return reading{}.addJVMs(ctx, servers[side].Source, command) })
 		if err := errs.first(); err != nil {
 			notes = append(notes, notCompared("leaks of "+command.subject, err.Error()))
 		} else {
@@ -58,28 +49,8 @@ func newGauge(ctx context.Context, servers [2]Server) (g *gauge, notes []string,
 
 // mayBeServer is false for a process that listens at no TCP port, such as "docker run".
 func mayBeServer(id int) bool {
-	const listening = 0x0a // TCP_LISTEN of Linux
-
-	p, errProcess := procfs.NewProc(id)
-	network, errNetwork := procfs.NewFS(fmt.Sprint("/proc/", id))
-	if errProcess != nil || errNetwork != nil {
-		return false
-	}
-
-	targets, errTargets := p.FileDescriptorTargets()
-	overIPv4, errSockets := network.NetTCP() //nolint:staticcheck // netlink would show only the network namespace of this program
-
-	if errTargets != nil || errSockets != nil { // the first reading explains a missing permission
-		return true
-	}
-
-	overIPv6, _ := network.NetTCP6() //nolint:staticcheck // as above; a machine can lack IPv6
-	for _, socket := range slices.Concat(overIPv4, overIPv6) {
-		if socket.St == listening && slices.Contains(targets, fmt.Sprintf("socket:[%d]", socket.Inode)) {
-			return true
-		}
-	}
-	return false
+	addresses, isKnown := inspect.Listeners(id)
+	return len(addresses) > 0 || !isKnown // the first reading explains a missing permission
 }
 
 func (s Server) processes() []int {
@@ -93,7 +64,7 @@ func (g *gauge) read(ctx context.Context) (readings, error) {
 	both := readings{{}, {}}
 	errs := onBoth(func(side int) error {
 		for _, command := range g.commands {
-			if err := both[side].addJVMs(ctx, g.jvms[side], command); err != nil {
+			if err := both[side].addJVMs(ctx, g.servers[side].Source, command); err != nil {
 				return err
 			}
 		}

@@ -23,7 +23,10 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
-var keeps = flag.String("keeps", "", "run a server that keeps this for each connection, instead of the tests")
+var (
+	keeps  = flag.String("keeps", "", "run a server that keeps this for each connection, instead of the tests")
+	mapped = flag.String("maps", "", "a file that this server maps into its memory")
+)
 
 func TestMain(m *testing.M) {
 	flag.Parse()
@@ -35,6 +38,10 @@ func TestMain(m *testing.M) {
 
 // serve prints its address, and answers one request on each connection until the process is killed.
 func serve(what string) {
+	if file, err := os.Open(*mapped); err == nil {
+		syscall.Mmap(int(file.Fd()), 0, 1, syscall.PROT_READ, syscall.MAP_PRIVATE)
+	}
+
 	listener, _ := net.Listen("tcp", "127.0.0.1:0")
 	fmt.Println(listener.Addr())
 	content := bytes.Repeat([]byte{1}, 20_000)
@@ -164,14 +171,50 @@ func TestOnlyAStartedJVMIsAskedForItsObjects(t *testing.T) {
 	g.Expect(meter.commands).To(BeEmpty())
 	g.Expect(notes).To(ContainElement(HavePrefix("not compared: leaks of live objects")))
 
-	jvms, err := inspect.JVMs(jvm)
-	g.Expect(err).To(Succeed())
 	found := reading{}
 	for _, command := range javaCommands {
-		g.Expect(found.addJVMs(t.Context(), jvms, command)).To(Succeed())
+		g.Expect(found.addJVMs(t.Context(), jvm, command)).To(Succeed())
 	}
 	g.Expect(found["Kept"]).To(Equal(3.0))
 	g.Expect(found[direct]).To(BeNumerically(">", 30_000))
+}
+
+// startLikeJVM starts a server that has mapped a file with the name of Java's library.
+func startLikeJVM(t *testing.T) started {
+	library := filepath.Join(t.TempDir(), "libjvm.so")
+	NewWithT(t).Expect(os.WriteFile(library, []byte("x"), 0o600)).To(Succeed())
+	return start(t, os.Args[0], "-keeps=nothing", "-maps="+library)
+}
+
+func TestMissingJcmdIsNamed(t *testing.T) {
+	g := NewWithT(t)
+	servers := [2]Server{{Source: startLikeJVM(t)}, {Source: startLikeJVM(t)}}
+	t.Setenv("PATH", t.TempDir())
+
+	meter, notes, err := newGauge(t.Context(), servers)
+
+	g.Expect(err).To(Succeed())
+	g.Expect(notes).To(ConsistOf(
+		"not compared: leaks of live objects: the old server: "+inspect.ErrNoJcmd.Error(),
+		"not compared: leaks of direct memory: the old server: "+inspect.ErrNoJcmd.Error(),
+	))
+	g.Expect(meter.read(t.Context())).To(HaveEach(HaveKey(residentOfJVM)))
+}
+
+func TestJcmdGetsOnlyTheCurrentProcess(t *testing.T) {
+	const countsItsArgument = "#!/bin/sh\necho \"1: $4 8 ProcessID\"\necho Total 1 8\n"
+
+	g := NewWithT(t)
+	directory := t.TempDir()
+	g.Expect(os.WriteFile(filepath.Join(directory, "jcmd"), []byte(countsItsArgument), 0o700)).To(Succeed())
+	t.Setenv("PATH", directory)
+
+	server := startLikeJVM(t)
+	meter, _, err := newGauge(t.Context(), [2]Server{{Source: &server}, {Source: &server}})
+	g.Expect(err).To(Succeed())
+
+	server = startLikeJVM(t)
+	g.Expect(meter.read(t.Context())).To(HaveEach(HaveKeyWithValue(figure("ProcessID"), float64(server.id))))
 }
 
 func TestAZombieCountsAsEnded(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"github.com/prometheus/procfs"
 
 	"github.com/nacos-tck/nacos-tck/bench/internal/inspect"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
 // figure is one of the constants, or the name of a Java class. It can follow "keeps 1".
@@ -73,7 +74,13 @@ var javaCommands = []javaCommand{
 	{"direct memory", []string{"VM.native_memory", "summary", "scale=KB"}, reading.addNativeMemory},
 }
 
-func (r reading) addJVMs(ctx context.Context, jvms []inspect.JVM, c javaCommand) error {
+// addJVMs looks the processes up each time. The id of an ended process may belong to another program, which the signal of jcmd would end.
+func (r reading) addJVMs(ctx context.Context, source fixtures.Source, c javaCommand) error {
+	jvms, err := inspect.JVMs(source)
+	if err != nil {
+		return err
+	}
+
 	for _, jvm := range jvms {
 		output, err := jvm.Run(ctx, c.words...)
 		if err != nil {
