@@ -48,12 +48,28 @@ func (c Cost) Meter(ctx context.Context, t target.Spec) (m *meter.Meter, err err
 	return m, nil
 }
 
-// PairMeters is Cost.Meter for the processes of two servers, or of none.
-func PairMeters(ctx context.Context, pids []int) (meters [2]*meter.Meter, err error) {
-	if len(pids) != 0 && len(pids) != len(meters) {
-		return meters, exit.Usage("--server-pid: expected the ids of both servers, such as 4711,4712, found %d", len(pids))
+// processesOfPair returns the id of each server, or 0. A single id belongs to the only running server.
+func processesOfPair(pids []int, a, b target.Spec) (ids [2]int, err error) {
+	switch {
+	case len(pids) == 0 || len(pids) == len(ids):
+		copy(ids[:], pids)
+	case len(pids) == 1 && !a.IsOwned() && b.IsOwned():
+		ids[0] = pids[0]
+	case len(pids) == 1 && a.IsOwned() && !b.IsOwned():
+		ids[1] = pids[0]
+	default:
+		return ids, exit.Usage("--server-pid: expected the ids of both servers, such as 4711,4712, or of the only running server, found %d", len(pids))
 	}
+	return ids, nil
+}
+
+// PairMeters is Cost.Meter for the processes of two servers. An id of 0 has no meter.
+func PairMeters(ctx context.Context, pids [2]int) (meters [2]*meter.Meter, err error) {
 	for i, pid := range pids {
+		if pid == 0 {
+			continue
+		}
+
 		meters[i] = meter.Process(pid)
 		if _, err := meters[i].Read(ctx); err != nil {
 			return meters, exit.Usage("--server-pid: %w", err)

@@ -83,7 +83,7 @@ An API that only the second server lacks makes it worse, unless it reports a lat
 	c.Flags().IntVar(&turns, "turns", 40, "`number` of parts of a test with a fixed length, each of which compares the servers once")
 	c.Flags().StringVar(&most, "max", "", "largest `percentage` by which --b may be worse; default: rule out 5%, and fail from a clear 2%")
 	c.Flags().BoolVar(&leaks, "leaks", false, "let \"all\" search for leaks even on running servers, which it can exhaust; =false: on no server")
-	c.Flags().IntSliceVar(&f.pids, "server-pid", nil, "`ids` of the processes of two running servers on this machine (Linux): 4711,4712")
+	c.Flags().IntSliceVar(&f.pids, "server-pid", nil, "`ids` of the processes of the running servers on this machine (Linux): 4711,4712")
 	c.Flags().StringVar(&f.out, "out", "", "write report.html, comparison.json, summary.md, junit.xml and the output of the servers to a `directory`")
 	f.registerThresholds(c.Flags())
 	f.registerCommon(c.Flags())
@@ -156,7 +156,12 @@ func (f *benchFlags) useBoth(c *cobra.Command, a, b cli.TargetFlags, s *scenario
 	if f.out != "" { // servers of the same kind give their logs the same names
 		forA.out, forB.out = filepath.Join(f.out, "a"), filepath.Join(f.out, "b")
 	}
-	f.meters, err = PairMeters(c.Context(), f.pids)
+
+	pids, err := processesOfPair(f.pids, a.Spec, b.Spec)
+	if err != nil {
+		return err
+	}
+	f.meters, err = PairMeters(c.Context(), pids)
 	if err := cmp.Or(err, PrepareOut(forA.out), PrepareOut(forB.out)); err != nil {
 		return err
 	}
@@ -166,6 +171,9 @@ func (f *benchFlags) useBoth(c *cobra.Command, a, b cli.TargetFlags, s *scenario
 	err = forA.use(c, a, needsOfA, func(first fixtures.Source) error {
 		isFirstOpen = true
 		return forB.use(c, b, needsOfB, func(second fixtures.Source) error {
+			if err := bench.CheckProcesses(pids, first, second); err != nil {
+				return exit.Usage("--server-pid: %w", err)
+			}
 			if err := f.second.check(c.Context(), second.Target()); err != nil {
 				return err
 			}

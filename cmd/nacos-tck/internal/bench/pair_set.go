@@ -43,16 +43,15 @@ func (f *benchFlags) pairSet(c *cobra.Command, servers [2]target.Spec, leaks boo
 	o := bench.SetOptions{Scenarios: scenario.Set(cmp.Or(f.Rate, scenario.SetRate)), Length: f.Duration, Notify: cli.Notifier(c)}
 	o.OnlyC1 = limitToC1(&a.Spec, &b.Spec)
 
-	o.Leaks = a.IsOwned() && b.IsOwned()
-	if c.Flags().Changed("leaks") {
-		o.Leaks = leaks
-		o.RequiresLeaks = leaks
+	o.Leaks = searchesForLeaks(c, a.Spec, b.Spec, leaks)
+	o.RequiresLeaks = leaks
+	if o.PIDs, err = processesOfPair(f.pids, a.Spec, b.Spec); err != nil {
+		return err
 	}
 	if o.Leaks {
-		if err := prepareSearchForLeaks(&a.Spec, &b.Spec, f.pids); err != nil {
+		if err := prepareSearchForLeaks(&a.Spec, &b.Spec, o.PIDs); err != nil {
 			return err
 		}
-		copy(o.PIDs[:], f.pids)
 	}
 
 	length := cmp.Or(o.Length, bench.DefaultSetLength)
@@ -73,9 +72,17 @@ func (f *benchFlags) pairSet(c *cobra.Command, servers [2]target.Spec, leaks boo
 	})
 }
 
+// searchesForLeaks returns the value of --leaks. By default, no running server gets the search.
+func searchesForLeaks(c *cobra.Command, a, b target.Spec, leaks bool) bool {
+	if c.Flags().Changed("leaks") {
+		return leaks
+	}
+	return a.IsOwned() && b.IsOwned()
+}
+
 // prepareSearchForLeaks makes two distributions count their direct memory. That costs time, so a single distribution does not.
-func prepareSearchForLeaks(a, b *target.Spec, pids []int) error {
-	if len(pids) == 0 && (!a.IsOwned() || !b.IsOwned()) {
+func prepareSearchForLeaks(a, b *target.Spec, pids [2]int) error {
+	if (!a.IsOwned() && pids[0] == 0) || (!b.IsOwned() && pids[1] == 0) {
 		return exit.Usage("--leaks: expected the processes of the running servers, found none: name them with --server-pid")
 	}
 
