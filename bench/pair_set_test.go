@@ -7,6 +7,7 @@ package bench_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -38,6 +39,13 @@ func TestASetHasOneVerdict(t *testing.T) {
 			time.Sleep(5 * time.Millisecond)
 		}
 	}
+	burstAtFirst := func(c *call) {
+		if c.at > warmUp+6*time.Second && c.at < warmUp+7*time.Second {
+			c.answer = c.forward()
+			c.answer.Header().Del("Content-Length")
+			c.answer.Body.WriteString(strings.Repeat(" ", 200_000))
+		}
+	}
 	dying := func(c *call) {
 		if c.at > warmUp {
 			refuse(c)
@@ -59,6 +67,7 @@ func TestASetHasOneVerdict(t *testing.T) {
 		"a delay":           {healthy, of("get-config/", delay(time.Millisecond)), compare.Worse, "get-config: Latency"},
 		"less CPU time":     {of("get-config/", func(c *call) { c.spend(150*time.Microsecond, 0) }), healthy, compare.Better, "get-config: CPU time"},
 		"slow only once":    {healthy, of("beat/", slowAtFirst), compare.Same, "not compared: authentication"},
+		"one burst of work": {healthy, of("beat/", burstAtFirst), compare.Same, "not compared: authentication"},
 		"new operation":     {of("get-config/", refuse), healthy, compare.Same, "not compared: get-config"},
 		"lost operation":    {healthy, of("get-config/", refuse), compare.Unresolved, "get-config: "},
 		"slow, and a loss":  {healthy, slowAndIncomplete, compare.Worse, "unresolved: get-config: "},
