@@ -217,3 +217,14 @@ func TestAChangeThatOnlyOneCopyCanShowIsUndecided(t *testing.T) {
 	_, result := agingServer{line: "2.5", change: change}.run(t, check, old)
 	NewWithT(t).Expect(result.Undecided).To(BeNumerically(">", 0))
 }
+
+func TestABaselineAsksForARepetitionOfOldDataWhoseSetupGotNoAnswer(t *testing.T) {
+	stall := func(route string, _ time.Duration, answer *send.Response) {
+		if route == "register" {
+			*answer = send.Failed(io.EOF)
+		}
+	}
+
+	_, result := agingServer{line: "2.5", change: stall}.run(t, "naming.sweep.old-data.disabled-instance", nil)
+	NewWithT(t).Expect(result.NotKept).To(BeNumerically(">", 0))
+}

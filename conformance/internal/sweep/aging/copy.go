@@ -72,11 +72,16 @@ func (c *oldCopy) noteDoubt(format string, args ...any) {
 	c.doubt = cmp.Or(c.doubt, fmt.Sprintf(format, args...))
 }
 
+// noteSlowness notes a doubt that a run with less load may not have.
+func (c *oldCopy) noteSlowness(format string, args ...any) {
+	c.wasSlow = c.wasSlow || c.doubt == ""
+	c.noteDoubt(format, args...)
+}
+
 // limit notes a doubt if something has taken too long.
 func (c *oldCopy) limit(what string, took, longest time.Duration) {
 	if took > longest {
-		c.wasSlow = c.wasSlow || c.doubt == ""
-		c.noteDoubt("%s took %s", what, took.Round(time.Second))
+		c.noteSlowness("%s took %s", what, took.Round(time.Second))
 	}
 }
 
@@ -143,7 +148,7 @@ func (c *oldCopy) takeStep(ctx context.Context, text string, t twin) {
 	isAccepted := poll.Until(ctx, longestStall, time.Second, func() bool {
 		answer, _ := c.send(ctx, route, with)
 		if answer.IsMissing() { // the server may still carry it out
-			c.noteDoubt("%s got no answer", route)
+			c.noteSlowness("%s got no answer", route)
 		}
 
 		c.attempt.TakeYields(route, answer.Body)

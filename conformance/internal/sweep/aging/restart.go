@@ -69,13 +69,13 @@ func RecordAfterRestart(ctx context.Context, r *send.Run, planned map[string]boo
 	if r.Target.RestartDoubt != nil {
 		doubt = r.Target.RestartDoubt()
 	}
-	if !hasSnapshotAnswer {
-		doubt = "the request for a snapshot got no answer"
-	}
 
 	forEachCopy(ctx, groups, func(c *oldCopy) {
 		if c.item.Area == description.NamingArea {
 			c.limit("the set-up", restart.began.Sub(began), longestCreation)
+			if !hasSnapshotAnswer {
+				c.noteSlowness("the request for a snapshot got no answer")
+			}
 			c.noteDoubt("%s", doubt)
 		}
 		c.commands = append(c.commands, "# restart the server")
