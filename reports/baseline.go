@@ -322,6 +322,12 @@ func (r *Run) baselineStatements(b *Baseline) []Statement {
 		Text: fmt.Sprintf("Compared with the baseline %s of %s UTC, in %s: %s.", b.Run.Target.title(), b.Run.Start.UTC().Format("2006-01-02 15:04"),
 			number(sum.Compared, "case"), r.countChanges()),
 	}}
+	if r.Stop != nil && slices.ContainsFunc(r.changes(), entry.Fails) {
+		all = append(all, Statement{
+			Topic: "baseline-unconfirmed", Kind: StatementSummary,
+			Text: "The run has ended before it could confirm all changes, so some may be due to chance. Repeat it before you accept any.",
+		})
+	}
 
 	var parts []string
 	add := func(count int, thing, rest string) {

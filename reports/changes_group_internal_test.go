@@ -209,3 +209,14 @@ func TestProseHasNoMarkup(t *testing.T) {
 		}
 	}
 }
+
+func TestAStoppedRunSaysThatItsChangesAreNotConfirmed(t *testing.T) {
+	g := NewWithT(t)
+	doubt := ContainSubstring("before it could confirm all changes")
+
+	log := gateLog(changed("GET /a", "GET /a", "b", "1", ""))
+	g.Expect(gateMarkdown(Assemble(log))).NotTo(doubt)
+
+	log.Stop = &Stop{Reason: "the server stopped responding"}
+	g.Expect(gateMarkdown(Assemble(log))).To(doubt)
+}
