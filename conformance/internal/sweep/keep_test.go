@@ -269,3 +269,27 @@ func TestCasesDoNotMeetAtSharedState(t *testing.T) {
 		t.Errorf("expected cases without a difference, found %d cases and %v", len(old.Cases), differences)
 	}
 }
+
+func TestAnAttemptThatOutlastsItsLockIsDiscarded(t *testing.T) {
+	s := fullSweep("3.2")
+	s.options.Answers = baseline.New()
+	ordinary := s.casesOf("ops.sweep.unlock.grpc")[0]
+
+	for delay, expected := range map[time.Duration]send.DiscardReason{0: send.Usable, 31 * time.Second: "expired-data"} {
+		s.intercept = func(next send.Transport) send.Transport {
+			return func(r description.Request) send.Response {
+				if r.Route.Name == "unlock" {
+					time.Sleep(delay) // as in the queue of a busy run
+				}
+				return next(r)
+			}
+		}
+
+		synctest.Test(t, func(t *testing.T) {
+			attempts := observe(t, s, protected.Start(t, "3.2"), []*testcase.Case{ordinary}, send.BriefWaits)
+			if found := attempts[ordinary].Discarded; found != expected {
+				t.Errorf("expected the reason %q after %s, found %q", expected, delay, found)
+			}
+		})
+	}
+}

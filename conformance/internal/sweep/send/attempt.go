@@ -32,6 +32,8 @@ const (
 	reloadTime = 17 * time.Second
 	// instanceLife is how long an instance without heartbeats certainly stays healthy.
 	instanceLife = 14 * time.Second
+	// lockLife is a little less than the ordinary time of a lock.
+	lockLife = 29 * time.Second
 	// lateEffect is how much longer a repeated case reads, until it sees the recorded effect.
 	lateEffect = 4 * time.Second
 )

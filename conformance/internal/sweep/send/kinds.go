@@ -33,6 +33,6 @@ const (
 	unseenWrites     DiscardReason = "unseen-writes" // the server has not caught up with the earlier writes
 	failedConnection DiscardReason = "failed-connection"
 	slowSetup        DiscardReason = "slow-setup"
-	expiredInstances DiscardReason = "expired-instances"
+	expiredData      DiscardReason = "expired-data" // instances or locks
 	lostConnection   DiscardReason = "lost-connection"
 )

@@ -119,10 +119,10 @@ func (a *Attempt) write(ctx context.Context, c *testcase.Case) {
 
 	a.Wait(ctx, testcase.Pause)
 	a.readEffect(ctx, c)
-	expires := c.Route.Area.Name == description.NamingArea && c.State != "persistent"
-	mayHaveExpired := func() bool { return expires && time.Since(began) > instanceLife }
+	life, expires := lifeOfData(c)
+	mayHaveExpired := func() bool { return expires && time.Since(began) > life }
 	if mayHaveExpired() {
-		a.discard(expiredInstances)
+		a.discard(expiredData)
 	}
 
 	a.awaitLateEffect(ctx, c, mayHaveExpired)
@@ -135,6 +135,14 @@ func (a *Attempt) write(ctx context.Context, c *testcase.Case) {
 	if a.schedule == testcase.Alone && a.Observed.Answer.Outcome == compare.Refused && a.Observed.IsUnchanged() {
 		a.refused = a.changes[changesOfState:] // the server would refuse the undo too
 	}
+}
+
+// lifeOfData returns how long the server certainly keeps the data of a write, if that data expires.
+func lifeOfData(c *testcase.Case) (_ time.Duration, expires bool) {
+	if c.Sends(func(r *description.Route) bool { return r.Name == "lock" }) {
+		return lockLife, true
+	}
+	return instanceLife, c.Route.Area.Name == description.NamingArea && c.State != "persistent"
 }
 
 // seemsLost reports whether the server has acknowledged a write that should have changed something, and that no read shows.
@@ -159,7 +167,7 @@ func (a *Attempt) awaitLateEffect(ctx context.Context, c *testcase.Case, mayHave
 		poll.Sleep(ctx, time.Second)
 		a.readEffect(ctx, c)
 
-		// A read of expired instances can prove the effect, but no further difference.
+		// A read of expired data can prove the effect, but no further difference.
 		if mayHaveExpired() && a.effectDiffers(c) {
 			a.Observed = observed
 			a.Whole = whole

@@ -381,7 +381,7 @@ func (a *Attempt) whyUnusable(c *testcase.Case) DiscardReason {
 	case a.Discarded != Usable && a.run.keepsAnswers():
 		return slowSetup
 	case a.mayHaveExpired(c):
-		return expiredInstances
+		return expiredData
 	case a.hasLostIdleConnection():
 		return lostConnection
 	}
