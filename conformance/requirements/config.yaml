@@ -750,6 +750,11 @@ requirements:
         only: [embedded-storage]
         effect: With embedded storage, the capacity of a group or namespace can be neither read nor set.
         checks: [v1]
+      - id: capacity-id-is-number
+        versions: [3.3..]
+        simulatedIn: []
+        effect: The id of a capacity is a JSON number in place of a text, because Jackson 3 ignores an annotation of Jackson 2.
+        sources: ["https://github.com/alibaba/nacos/pull/14945", measured on 3.3.0-SNAPSHOT]
     sources: [spec config-capacity-ops §1, spec config-capacity-ops §5, *all]
 
   - id: config.capacity-enforced

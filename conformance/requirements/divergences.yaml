@@ -207,8 +207,8 @@ divergences:
     differs:
       "actuator-health": ['.status: 503 ≠ 200', '.body.status: "DOWN" ≠ "UP"', '.body.groups: * ≠ absent']
     why: >-
-      Spring's actuator called the recorded snapshot DOWN while the server was ready and served all requests. The cause is not
-      known and may lie in the machine, so the reference server does not copy the answer.
+      Spring's actuator calls the recorded snapshot DOWN while the server is ready and serves all requests. That is the defect
+      actuator-reports-down, which the reference server does not copy.
   # The snapshot of 3.3 is three months older than the release 3.3.0. Line 3.3 follows the release in what its documents say.
   - scenario: health-state
     lines: ["3.3"]

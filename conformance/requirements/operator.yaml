@@ -14,6 +14,12 @@ requirements:
       "1.4": {expected: OK over v1, exceptChecks: [v2]}
       "2.5": {expected: "OK over v1, code 0 over v2 and v3"}
     tier: core
+    defects:
+      - id: actuator-reports-down
+        versions: [3.3..]
+        simulatedIn: []
+        effect: Spring's /actuator/health answers 503 and DOWN on a working server, because it looks for an LDAP server that nobody has configured.
+        sources: ["https://github.com/alibaba/nacos/pull/14945", measured on 3.3.0-SNAPSHOT]
     sources:
       - spec core-operations §4
       - nacos 2.5.1 naming/monitor/NamingReadinessCheckService.java:39
