@@ -14,7 +14,7 @@
   reason: it succeeds only on a server without an administrator, so only its refusal is compared
 - routes: ^GET /(registry|v0)/
   reason: Nacos serves them only with a setting, on a further port
-- routes: ^GET /(legacy)?$|/index.html|/next$|/auth(/users)?/password$
+- routes: ^GET /(legacy/?)?$|/index.html|/next/?$|/auth(/users)?/password$
   reason: they serve the pages of the console
 - routes: /actuator|/prometheus|/v3/admin/cs/ops/derby$
   reason: Nacos serves them only with a setting
