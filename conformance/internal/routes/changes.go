@@ -24,13 +24,11 @@ var variableName = regexp.MustCompile(`\{(\*?)[a-zA-Z_][\w-]*`)
 type declared struct {
 	route       Route
 	permissions []string
+	// isOpen is true if any handler checks no permission.
+	isOpen bool
 }
 
 func (d declared) String() string { return strings.Join(d.permissions, " or ") }
-
-func (d declared) isOpen() bool {
-	return slices.Contains(d.permissions, noPermission) || strings.Contains(d.String(), escapesFilter)
-}
 
 // escapesFilter follows the permission of a route with Route.EscapesFilter.
 const escapesFilter = " (not checked, because the filter of Nacos does not find this mapping)"
@@ -48,6 +46,7 @@ func (l *List) byKey(other *List) map[string]declared {
 
 		d := all[keyOf(r)]
 		d.route = r
+		d.isOpen = d.isOpen || r.Permission == nil || r.EscapesFilter
 		d.permissions = append(d.permissions, permission)
 
 		slices.Sort(d.permissions)
@@ -75,7 +74,7 @@ func (l *List) Changes(earlier *List) (all []reports.Difference, unprotected []s
 		switch {
 		case !exists:
 			all = append(all, difference(was.route, routeGone, "gone", "its handler was "+was.route.Handler))
-		case is.isOpen() && !was.isOpen():
+		case is.isOpen && !was.isOpen:
 			d := difference(was.route, permissionGone, is.String(), detail)
 			d.IsOpenAccess = true
 			all = append(all, d)
@@ -93,7 +92,7 @@ func (l *List) Changes(earlier *List) (all []reports.Difference, unprotected []s
 		d := difference(is.route, newRoute, is.String(), "handler: "+is.route.Handler+"; permission: "+is.String())
 		d.Kind = reports.NewRoute
 		all = append(all, d)
-		if is.isOpen() {
+		if is.isOpen {
 			unprotected = append(unprotected, is.route.String()+" ("+is.route.Handler+")")
 		}
 	}
