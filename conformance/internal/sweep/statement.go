@@ -54,7 +54,7 @@ func incompleteBaseline(run *reports.Run) []reports.Statement {
 
 	return []reports.Statement{{
 		Topic: "incomplete-baseline", Kind: reports.StatementWarning, Details: details,
-		Text: "As a baseline, this run lacks answers of some checks. To compare those later, repeat the run on a machine with less load.",
+		Text: "As a baseline, this run lacks answers of some checks. If the server was too slow, repeat the run on a machine with less load.",
 	}}
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -158,7 +159,8 @@ func differenceOf(c *testcase.Case, change baseline.Change) reports.Difference {
 
 // routeOf returns the method and the path of an answer, or its payload type.
 func routeOf(c *testcase.Case, a baseline.Answer) string {
-	for _, r := range c.Route.Neighbours() {
+	candidates := slices.Concat(c.Route.Neighbours(), []*description.Route{c.Route}) // the routes of a setting are in no area
+	for _, r := range candidates {
 		if r.ID() == a.Route {
 			return r.String()
 		}
