@@ -34,11 +34,12 @@ func (c *Client) sendUnread(ctx context.Context, pushes int) error {
 	const pushesForEach = 5 // more than fit into the window of flow control
 
 	s, err := c.Stall(ctx, (pushes+pushesForEach-1)/pushesForEach)
-	defer s.Close(ctx)
-	if err != nil {
-		return err
+	if err == nil {
+		err = s.Push(ctx, min(pushes, pushesForEach))
 	}
-	return s.Push(ctx, min(pushes, pushesForEach))
+
+	s.Close(ctx)
+	return err
 }
 
 // Stall creates the service and a number of subscribers that do not read. The caller must call Close, also after an error.
