@@ -111,3 +111,13 @@ func TestAWrongBaseIsRefusedBeforeTheRunConnects(t *testing.T) {
 	}
 	run(t, "conformance", "--target", server, "--base", "2.5", "--console", "127.0.0.1:1").check(t, reports.ExitUsage, "only one build")
 }
+
+func TestAMissingNewBuildIsRefusedBeforeTheOldBuildIsTested(t *testing.T) {
+	t.Parallel()
+	out := t.TempDir()
+	run(t, "conformance", "--dist", filepath.Join(out, "missing.zip"), "--base", "3.2", "--out", out).check(t, reports.ExitUsage, "missing.zip")
+
+	if written, _ := filepath.Glob(filepath.Join(out, "base")); len(written) > 0 {
+		t.Errorf("expected no run on the old build, found %v", written)
+	}
+}

@@ -62,6 +62,11 @@ func (f *conformanceFlags) completeTargets(c *cobra.Command) error {
 
 // testBase tests the old build, and returns its answers. With --out, its results stay in baseDir.
 func (f *conformanceFlags) testBase(c *cobra.Command, o conformance.Options, needs target.Options) (*conformance.Baseline, error) {
+	// The new build is opened only after the baseline, which takes minutes.
+	if _, err := os.Stat(f.tested.Dist); f.tested.Dist != "" && err != nil {
+		return nil, exit.Usage("--dist: expected the folder, .zip or .tar.gz of a Nacos release: %w", err)
+	}
+
 	if f.Out != "" {
 		needs.LogDir = filepath.Join(f.Out, baseDir)
 		if err := createBaseDir(needs.LogDir); err != nil {
