@@ -46,7 +46,8 @@ type Error struct {
 	Detail string `json:"detail,omitempty"`
 	// IsIntermittent is true if the same request has worked in another attempt.
 	IsIntermittent bool `json:"intermittent,omitempty"`
-	// IsTimeout is the result of MayBeTimeout. A timeout never fails a run. In a baseline, it shows that its place can have errors.
+	// IsTimeout is true if MayBeTimeout holds, or if the request came after its data may have expired. A timeout never fails a run.
+	// In a baseline, it shows that its place can have errors.
 	IsTimeout bool `json:"timeout,omitempty"`
 	// IsNewPlace is true if no baseline of the run has answers for the place.
 	IsNewPlace bool `json:"newPlace,omitempty"`

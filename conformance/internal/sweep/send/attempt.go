@@ -59,8 +59,8 @@ type Attempt struct {
 	// Cleanup holds for the next requests.
 	Cleanup testcase.Cleanup
 
-	// renewAt is when a shared state must be created again, and zero for a state that lasts.
-	renewAt time.Time
+	// expiresAt is when the server may begin to drop the instances or the lock that the attempt uses. It is zero for data that lasts.
+	expiresAt time.Time
 	// hasOldInstances is true for a read of a shared state that has outlived its instances.
 	hasOldInstances bool
 	// began is when the creation of a shared state has begun, and creation the time that it has taken.
@@ -91,6 +91,13 @@ type Attempt struct {
 }
 
 func (a *Attempt) discard(reason DiscardReason) { a.Discarded = cmp.Or(a.Discarded, reason) }
+
+// outlivesDataIn reports whether the data of the attempt may have expired after some more time.
+func (a *Attempt) outlivesDataIn(d time.Duration) bool {
+	return !a.expiresAt.IsZero() && time.Until(a.expiresAt) < d
+}
+
+func (a *Attempt) hasOutlivedData() bool { return a.outlivesDataIn(0) }
 
 // ForgetRequests frees the requests so far, in an attempt that lasts for minutes.
 func (a *Attempt) ForgetRequests() {

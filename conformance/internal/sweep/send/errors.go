@@ -38,6 +38,9 @@ func (a *Attempt) noteRequest(r judge.FailedRequest) {
 		return
 	}
 
+	// Some servers answer 500 for a missing instance, as r-nacos 0.8.5 does. Slowness then explains the error, as it explains a timeout.
+	r.IsTimeout = r.IsTimeout || a.hasOutlivedData()
+
 	a.run.failedMu.Lock()
 	defer a.run.failedMu.Unlock()
 

@@ -88,7 +88,7 @@ func (a *Attempt) readAllPages(ctx context.Context, c *testcase.Case) {
 
 // write creates the state of a case, sends its request, and reads the effect.
 func (a *Attempt) write(ctx context.Context, c *testcase.Case) {
-	began := time.Now()
+	a.expiresAt = expiryOfData(c, time.Now())
 	maps.Copy(a.Variables, c.ForAllSteps)
 	a.Create(ctx, c.Given)
 	if a.Observed.Blocked != "" {
@@ -119,14 +119,12 @@ func (a *Attempt) write(ctx context.Context, c *testcase.Case) {
 
 	a.Wait(ctx, testcase.Pause)
 	a.readEffect(ctx, c)
-	life, expires := lifeOfData(c)
-	mayHaveExpired := func() bool { return expires && time.Since(began) > life }
-	if mayHaveExpired() {
+	if a.hasOutlivedData() {
 		a.discard(expiredData)
 	}
 
-	a.awaitLateEffect(ctx, c, mayHaveExpired)
-	if a.seemsLost(c) && !mayHaveExpired() {
+	a.awaitLateEffect(ctx, c)
+	if a.seemsLost(c) && !a.hasOutlivedData() {
 		a.effect = lost
 	}
 	if judge.HasEffect(c, a.Observed, c.Written) {
@@ -137,12 +135,15 @@ func (a *Attempt) write(ctx context.Context, c *testcase.Case) {
 	}
 }
 
-// lifeOfData returns how long the server certainly keeps the data of a write, if that data expires.
-func lifeOfData(c *testcase.Case) (_ time.Duration, expires bool) {
-	if c.Sends(func(r *description.Route) bool { return r.Name == "lock" }) {
-		return lockLife, true
+// expiryOfData returns until when the server certainly keeps the data of a write, or zero if that data lasts.
+func expiryOfData(c *testcase.Case, written time.Time) time.Time {
+	switch {
+	case c.Sends(func(r *description.Route) bool { return r.Name == "lock" }):
+		return written.Add(lockLife)
+	case c.Route.Area.Name == description.NamingArea && c.State != "persistent":
+		return written.Add(instanceLife)
 	}
-	return instanceLife, c.Route.Area.Name == description.NamingArea && c.State != "persistent"
+	return time.Time{}
 }
 
 // seemsLost reports whether the server has acknowledged a write that should have changed something, and that no read shows.
@@ -151,7 +152,7 @@ func (a *Attempt) seemsLost(c *testcase.Case) bool {
 }
 
 // awaitLateEffect reads again while the effect differs. A first attempt does so only to tell a late write from a lost one.
-func (a *Attempt) awaitLateEffect(ctx context.Context, c *testcase.Case, mayHaveExpired func() bool) {
+func (a *Attempt) awaitLateEffect(ctx context.Context, c *testcase.Case) {
 	if a.pace != LongWaits {
 		if !a.seemsLost(c) {
 			return
@@ -168,7 +169,7 @@ func (a *Attempt) awaitLateEffect(ctx context.Context, c *testcase.Case, mayHave
 		a.readEffect(ctx, c)
 
 		// A read of expired data can prove the effect, but no further difference.
-		if mayHaveExpired() && a.effectDiffers(c) {
+		if a.hasOutlivedData() && a.effectDiffers(c) {
 			a.Observed = observed
 			a.Whole = whole
 		}

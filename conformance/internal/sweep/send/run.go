@@ -237,7 +237,7 @@ func (a *Attempt) createShared(ctx context.Context, state sharedState, steps []t
 	began := time.Now()
 	// Not every server keeps instances for as long as their metadata asks, and no recording would show that they have expired.
 	if a.run.keepsAnswers() && state.area.Name == description.NamingArea && len(steps) > 0 {
-		a.renewAt = began.Add(instanceLife - SlowAnswer)
+		a.expiresAt = began.Add(instanceLife)
 	}
 
 	a.Create(ctx, steps)
@@ -260,8 +260,7 @@ func (a *Attempt) attemptAll(ctx context.Context, cases []*testcase.Case, record
 	defer attempts.Wait()
 
 	for i, c := range cases {
-		isOld := !a.renewAt.IsZero() && time.Now().After(a.renewAt)
-		if i >= fewestCases && (isOld || a.hasLostIdleConnection()) {
+		if i >= fewestCases && (a.outlivesDataIn(SlowAnswer) || a.hasLostIdleConnection()) {
 			return cases[i:]
 		}
 
@@ -362,9 +361,10 @@ func (a *Attempt) attemptOnce(ctx context.Context, c *testcase.Case, record func
 		own.read(ctx, c)
 	default:
 		own.Variables = maps.Clone(a.Variables)
+		own.expiresAt = a.expiresAt
 		own.read(ctx, c)
 		own.discard(a.whyUnusable(c))
-		own.hasOldInstances = a.hasOutlivedInstances()
+		own.hasOldInstances = a.hasOutlivedData()
 	}
 
 	if c.Class == testcase.Malformed || c.Class == testcase.ByCaller {
@@ -392,12 +392,7 @@ func (a *Attempt) whyUnusable(c *testcase.Case) DiscardReason {
 // instances ask for long timeouts. Repeating those would keep a server that is slow throughout from finishing.
 func (a *Attempt) mayHaveExpired(c *testcase.Case) bool {
 	isOfTwins := c.State == twinsState && c.ForAllSteps == nil
-	return a.hasOutlivedInstances() && (!isOfTwins || a.creation <= instanceLife/3)
-}
-
-// hasOutlivedInstances reports whether the shared state is older than the default timeout of its instances.
-func (a *Attempt) hasOutlivedInstances() bool {
-	return !a.renewAt.IsZero() && time.Since(a.renewAt) > SlowAnswer
+	return a.hasOutlivedData() && (!isOfTwins || a.creation <= instanceLife/3)
 }
 
 // hasLostIdleConnection reports whether the server has closed a connection of a shared state that has lasted for a while. A busy Nacos
