@@ -97,7 +97,8 @@ func checkResults(log *Log) []CheckResult {
 		checks = append(checks, CheckResult{
 			ID: c.ID, Area: c.Area, Requirement: c.Requirement, Level: c.Level,
 			Sentence: c.Sentence, Violation: c.Violation, Expected: c.Expected,
-			Verdict: r.Verdict, Code: r.Code, Reason: r.Reason, Obstacle: r.Obstacle, Took: optionalSeconds(r.Took), Evidence: evidence.of(r.Evidence),
+			Verdict: r.Verdict, Code: r.Code, Reason: r.Reason, Obstacle: r.Obstacle, OpenRoute: r.OpenRoute,
+			Took: optionalSeconds(r.Took), Evidence: evidence.of(r.Evidence),
 			Deviation: r.Deviation, Symptoms: r.Symptoms, Baseline: r.Baseline, Allowed: evidence.allowed(r.Allowed),
 			Timelines: append([]string{}, c.Reads...), Labels: append([]string{}, c.Labels...),
 			Unselected: c.NotRun == notSelected, Select: selectOnly(c),

@@ -214,7 +214,7 @@ func (c *CheckResult) differenceOfVerdict(before Verdict, expectations []Expecta
 	case before == Pass && c.Verdict == Inapplicable && c.Code != NoRequest && !c.cannotBeCompared():
 		return []Difference{{
 			Case: c.ID, Kind: ChangedBehaviour, Cause: "A check that has passed no longer applies", Detail: c.Reason, Value: c.Code,
-			IsInapplicable: true, IsOpenAccess: c.Obstacle == ObstacleOpenAPI,
+			IsInapplicable: true, IsOpenAccess: c.Obstacle == ObstacleOpenAPI, Route: c.OpenRoute,
 		}}
 	case failed(before) && c.Verdict == Pass && !mayPass && !hasCases:
 		return []Difference{{Case: c.ID, Kind: FailureGone, Cause: "A check no longer fails", Detail: c.Sentence, Value: string(Pass)}}

@@ -166,6 +166,12 @@ func TestOnlyAnOpenAPIIsAChangeOfAccess(t *testing.T) {
 	}
 }
 
+func TestTheTitleOfAnOpenAPINamesARoute(t *testing.T) {
+	log := gateLog()
+	log.Results[0] = Result{Check: "cases", Verdict: Inapplicable, Code: "setting", Obstacle: ObstacleOpenAPI, OpenRoute: "GET /a"}
+	NewWithT(t).Expect(Assemble(log).Findings[0].Title).To(Equal("A whole API no longer asks for a login, for example at GET /a"))
+}
+
 func TestAnExcuseCanNameTheFormerKind(t *testing.T) {
 	g := NewWithT(t)
 	c := CheckResult{ID: "a", Verdict: Fail, Code: "never", Deviation: &Deviation{Kind: WrongContent}}

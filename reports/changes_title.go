@@ -130,7 +130,7 @@ func (c claim) String() string {
 	first := c[0]
 	what := strings.TrimSpace(first.phrase().verb + " " + someOf(c.objects(), mostInTitle))
 	if first.Answer == nil {
-		return what
+		return what + c.openRoute()
 	}
 
 	routes := c.subjects()
@@ -147,6 +147,15 @@ func (c claim) String() string {
 		text += " and other routes"
 	}
 	return text
+}
+
+// openRoute names a route of an API that no longer asks for a login, with a comma before it. It is empty for other claims.
+func (c claim) openRoute() string {
+	at := slices.IndexFunc(c, func(d *checkDifference) bool { return d.IsInapplicable && d.Route != "" })
+	if at < 0 {
+		return ""
+	}
+	return ", for example at " + c[at].Route
 }
 
 func (c claim) subjects() []string { return inOrder(c, (*checkDifference).subject) }

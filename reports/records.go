@@ -215,6 +215,8 @@ type Result struct {
 	Reason string `json:"reason,omitempty"`
 	// Obstacle is what has kept the check from passing or failing, if the code does not say that.
 	Obstacle Obstacle `json:"obstacle,omitempty"`
+	// OpenRoute is a route of the check that asks for no login. Only some checks with the obstacle "open-api" have it.
+	OpenRoute string `json:"openRoute,omitempty"`
 	// Took is the time that a passed check of a client has measured, or nil.
 	Took *time.Duration `json:"took,omitempty"`
 	// Evidence are the events that the verdict rests on.

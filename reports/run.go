@@ -139,6 +139,8 @@ type CheckResult struct {
 	Baseline *BaselineComparison `json:"baseline,omitempty"`
 	// Obstacle is what has kept the check from passing or failing, if the code does not say that.
 	Obstacle Obstacle `json:"obstacle,omitempty"`
+	// OpenRoute is a route of the check that asks for no login. Only some checks with the obstacle "open-api" have it.
+	OpenRoute string `json:"openRoute,omitempty"`
 	// Took is the time in seconds that a passed check of a client has measured.
 	Took *float64 `json:"took,omitempty"`
 	// Blocked is true if that step has kept the check from examining its requirement. The verdict is then fail or untestable.

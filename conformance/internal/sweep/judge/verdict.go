@@ -66,7 +66,8 @@ func Verdict(h engine.History, s *Standard, example *testcase.Case) {
 	// A check that has compared nothing must not pass either.
 	case e.planned+compared.Compared == 0 && example.Class == testcase.ByCaller && e.hasRecording:
 		h.DecideAs(reports.Result{
-			Verdict: reports.Inapplicable, Code: "setting", Obstacle: reports.ObstacleOpenAPI, Reason: "the server does not check logins for this API",
+			Verdict: reports.Inapplicable, Code: "setting", Reason: "the server does not check logins for this API",
+			Obstacle: reports.ObstacleOpenAPI, OpenRoute: example.Route.String(),
 		})
 	case e.planned+compared.Compared == 0:
 		h.Decide(reports.Inapplicable, reports.AnswersKept, keptForBaseline)
