@@ -107,6 +107,10 @@ var realChanges = map[string]struct{ ids, entries []string }{
 	},
 
 	"unchanged-nacos-order":          {ids: []string{`list-publishers.v3 with port=" "`}},
+	"unchanged-nacos-expired-lock":   {ids: []string{"unlock.grpc without lockInstance.lockType"}},
+	"unchanged-nacos-timer":          {ids: []string{"naming.lifecycle.instance-metadata-expires.v1"}},
+	"unchanged-nacos-token":          {ids: []string{"create-user.v1 with username=tck-u_{id}中"}},
+	"unchanged-gonacos-race":         {ids: []string{"config.notified.again-grpc"}},
 	"unchanged-gonacos-shared-state": {ids: []string{"set-core-log-level.v3 without body", "create-namespace.v3 (of the default namespace)"}},
 	"unchanged-gonacos-timer":        {ids: []string{"naming.heartbeat.unhealthy-after-timeout.v3"}},
 	"unchanged-rnacos-timer":         {ids: []string{"naming.heartbeat.removal-checked-every-5s.v1"}},
