@@ -111,7 +111,7 @@ func (e entry) Extent() string {
 	switch {
 	case len(cases) == 0:
 		return Problem{Checks: e.Checks}.extent() + e.Checks[0].codeSuffix()
-	case len(e.Routes()) == 0:
+	case len(e.Routes()) == 0 || e.Differences[0].IsInapplicable:
 		return number(len(cases), "check")
 	}
 

@@ -46,12 +46,16 @@ type Error struct {
 	Detail string `json:"detail,omitempty"`
 	// IsIntermittent is true if the same request has worked in another attempt.
 	IsIntermittent bool `json:"intermittent,omitempty"`
-	// IsTimeout is true if MayBeTimeout holds, or if the request came after its data may have expired. A timeout never fails a run.
-	// In a baseline, it shows that its place can have errors.
+	// IsTimeout is the result of MayBeTimeout. A timeout never fails a run. In a baseline, it shows that its place can have errors.
 	IsTimeout bool `json:"timeout,omitempty"`
+	// IsAfterExpiry is true if the request came so late that its instance or lock may have expired. Such an error never fails a run.
+	IsAfterExpiry bool `json:"afterExpiry,omitempty"`
 	// IsNewPlace is true if no baseline of the run has answers for the place.
 	IsNewPlace bool `json:"newPlace,omitempty"`
 }
+
+// MayComeFromSlowness reports whether a healthy server on an overloaded machine can have the error.
+func (e Error) MayComeFromSlowness() bool { return e.IsTimeout || e.IsAfterExpiry }
 
 func (e Error) isLike(other Error) bool { return e.Kind == other.Kind && e.Place == other.Place }
 
@@ -125,7 +129,7 @@ func (f *File) NewErrors(found, onOld []Error, tool reports.Tool, leftOut map[st
 	isKnowable := func(e Error) bool {
 		verdict := f.Verdicts[e.Check]
 		hasSameRequests := f.Errors != nil && f.Tool.Version == tool.Version && (verdict == reports.Pass || verdict == reports.Fail)
-		return !e.IsTimeout && !e.IsNewPlace && !leftOut[e.Check] && (e.IsIntermittent || hasSameRequests)
+		return !e.MayComeFromSlowness() && !e.IsNewPlace && !leftOut[e.Check] && (e.IsIntermittent || hasSameRequests)
 	}
 
 	before, now := byCause(onOld), byCause(found)

@@ -171,38 +171,57 @@ func TestSlowReadsMeetTheirInstancesOnAServerThatIgnoresLongTimeouts(t *testing.
 	})
 }
 
-func TestAServerErrorForAnInstanceCountsUnlessTheInstanceMayHaveExpired(t *testing.T) {
-	for delay, counts := range map[time.Duration]bool{0: true, 15 * time.Second: false} {
-		s := fullSweep("2.5")
-		s.options.Answers = baseline.New()
-		ordinary := s.casesOf("naming.sweep.update.v1")[0]
+func TestAnErrorCountsUnlessItsInstanceMayHaveExpired(t *testing.T) {
+	const late = 15 * time.Second
+	missingInstance := withStatus(http.StatusInternalServerError) // as r-nacos 0.8.5 answers
 
-		// The first update waits, as in the queue of a busy run. The next read gets what r-nacos 0.8.5 answers for a missing instance.
-		var updates, reads atomic.Int32
-		s.intercept = func(next send.Transport) send.Transport {
-			return func(r description.Request) send.Response {
-				if r.Route == ordinary.Route && updates.Add(1) == 1 {
-					time.Sleep(delay)
-					reads.Store(1)
-				}
-				if r.Route.Name == "get-instance" && reads.CompareAndSwap(1, 2) {
-					return withStatus(http.StatusInternalServerError)
-				}
-				return next(r)
-			}
-		}
-
-		var events []reports.Event
-		synctest.Test(t, func(t *testing.T) {
-			rec := engine.NewRecorder("", time.Now(), func(e reports.Event) { events = append(events, e) })
-			if err := s.record(t.Context(), protected.Start(t, "2.5"), []*testcase.Case{ordinary}, rec); err != nil {
-				t.Fatal(err)
+	for name, test := range map[string]struct {
+		check  string
+		delay  time.Duration
+		answer send.Response
+		counts bool
+	}{
+		"in time":         {"naming.sweep.update.v1", 0, missingInstance, true},
+		"late":            {"naming.sweep.update.v1", late, missingInstance, false},
+		"late, no answer": {"naming.sweep.update.v1", late, send.Response{}, true},
+		"late, a service": {"naming.sweep.update-service.v1", late, missingInstance, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			found := errorsAfterSlowWrite(t, test.check, test.delay, test.answer)
+			if len(found) != 1 || found[0].MayComeFromSlowness() == test.counts {
+				t.Errorf("expected one error that counts: %t, found %+v", test.counts, found)
 			}
 		})
+	}
+}
 
-		found := slices.DeleteFunc(ErrorsIn(events), func(e baseline.Error) bool { return e.Kind != "status 500" })
-		if len(found) != 1 || found[0].IsTimeout == counts {
-			t.Errorf("after %s: expected one error that counts: %t, found %+v", delay, counts, found)
+// errorsAfterSlowWrite delays the first write of an ordinary case, as the queue of a busy run does. The next request gets an answer.
+func errorsAfterSlowWrite(t *testing.T, check string, delay time.Duration, answer send.Response) []baseline.Error {
+	s := fullSweep("2.5")
+	s.options.Answers = baseline.New()
+	ordinary := s.casesOf(check)[0]
+
+	var writes atomic.Int32
+	var isNext atomic.Bool
+	s.intercept = func(next send.Transport) send.Transport {
+		return func(r description.Request) send.Response {
+			if r.Route == ordinary.Route && writes.Add(1) == 1 {
+				time.Sleep(delay)
+				isNext.Store(true)
+			}
+			if !r.Route.IsWrite() && isNext.Swap(false) {
+				return answer
+			}
+			return next(r)
 		}
 	}
+
+	var events []reports.Event
+	synctest.Test(t, func(t *testing.T) {
+		rec := engine.NewRecorder("", time.Now(), func(e reports.Event) { events = append(events, e) })
+		if err := s.record(t.Context(), protected.Start(t, "2.5"), []*testcase.Case{ordinary}, rec); err != nil {
+			t.Fatal(err)
+		}
+	})
+	return slices.DeleteFunc(ErrorsIn(events), func(e baseline.Error) bool { return e.Kind == baseline.WrongData })
 }

@@ -13,7 +13,7 @@ import (
 type FailedRequest struct {
 	Case                        *testcase.Case
 	Place, Route, RouteID, Kind string
-	IsTimeout                   bool
+	IsTimeout, IsAfterExpiry    bool
 }
 
 // Errors returns the errors and the wrong answers of all attempts. It leaves out the errors that are the usual answers of their cases.
@@ -24,7 +24,7 @@ func (res *Results) Errors(cases []*testcase.Case, failed []FailedRequest) (all 
 			return
 		}
 		all = append(all, baseline.Error{
-			Route: r.Route, Kind: r.Kind, Place: r.Place, Check: c.Check(), IsTimeout: r.IsTimeout,
+			Route: r.Route, Kind: r.Kind, Place: r.Place, Check: c.Check(), IsTimeout: r.IsTimeout, IsAfterExpiry: r.IsAfterExpiry,
 			IsIntermittent: isIntermittent, IsNewPlace: c.HasWholeAnswers() && !res.oracle.IsCompared(c),
 		})
 	}
@@ -45,6 +45,7 @@ func (res *Results) Errors(cases []*testcase.Case, failed []FailedRequest) (all 
 	for _, c := range cases {
 		for _, e := range res.wrongAnswers(c) {
 			e.IsTimeout = isTimeout(e, failed)
+			e.IsAfterExpiry = isAfterExpiry(e, failed)
 			all = append(all, e)
 		}
 
@@ -55,9 +56,17 @@ func (res *Results) Errors(cases []*testcase.Case, failed []FailedRequest) (all 
 	return all
 }
 
-// isTimeout reports whether all failed requests behind an error have timed out. An error without requests at its own place is from
-// the set-up of a shared state.
 func isTimeout(e baseline.Error, failed []FailedRequest) bool {
+	return holdsForRequestsOf(e, failed, func(r FailedRequest) bool { return r.IsTimeout })
+}
+
+func isAfterExpiry(e baseline.Error, failed []FailedRequest) bool {
+	return holdsForRequestsOf(e, failed, func(r FailedRequest) bool { return r.IsAfterExpiry })
+}
+
+// holdsForRequestsOf reports whether all failed requests behind an error meet a condition. An error without requests at its own place
+// is from the set-up of a shared state.
+func holdsForRequestsOf(e baseline.Error, failed []FailedRequest, condition func(FailedRequest) bool) bool {
 	var ofRoute, ofPlace []FailedRequest
 	for _, r := range failed {
 		if r.Route != e.Route || r.Kind != e.Kind {
@@ -73,7 +82,7 @@ func isTimeout(e baseline.Error, failed []FailedRequest) bool {
 	if len(ofPlace) == 0 {
 		ofPlace = ofRoute
 	}
-	return len(ofPlace) > 0 && !slices.ContainsFunc(ofPlace, func(r FailedRequest) bool { return !r.IsTimeout })
+	return len(ofPlace) > 0 && !slices.ContainsFunc(ofPlace, func(r FailedRequest) bool { return !condition(r) })
 }
 
 // hasLostWrite reports whether an acknowledged write had no effect, although another attempt with the same data had an effect.

@@ -1,6 +1,7 @@
 package send
 
 import (
+	"slices"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
@@ -38,8 +39,8 @@ func (a *Attempt) noteRequest(r judge.FailedRequest) {
 		return
 	}
 
-	// Some servers answer 500 for a missing instance, as r-nacos 0.8.5 does. Slowness then explains the error, as it explains a timeout.
-	r.IsTimeout = r.IsTimeout || a.hasOutlivedData()
+	// Some servers answer 500 for a missing instance, as r-nacos 0.8.5 does.
+	r.IsAfterExpiry = r.Kind != baseline.NoAnswer && a.hasOutlivedData() && slices.ContainsFunc(a.sent, createsExpiringData)
 
 	a.run.failedMu.Lock()
 	defer a.run.failedMu.Unlock()
@@ -52,6 +53,17 @@ func (a *Attempt) noteRequest(r judge.FailedRequest) {
 	if !r.IsTimeout { // a timeout must not hide the error after it
 		a.lastErrors[r.Route] = r.Kind
 	}
+}
+
+// createsExpiringData reports whether a request takes a lock, or registers an ephemeral instance.
+func createsExpiringData(r description.Request) bool {
+	switch r.Route.Name {
+	case "register", "register-batch", "beat":
+		return r.FieldsIn("")["ephemeral"] != "false"
+	case "lock":
+		return true
+	}
+	return false
 }
 
 // IsClosed is false for a nil connection.

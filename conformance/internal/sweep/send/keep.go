@@ -213,7 +213,7 @@ func (col *Collector) repeat(ctx context.Context, cases []*testcase.Case) {
 func (col *Collector) besideErrors(cases []*testcase.Case) []*testcase.Case {
 	hasError := map[string]bool{} // by check
 	for _, e := range col.results.Errors(cases, col.run.failedRequests) {
-		hasError[e.Check] = hasError[e.Check] || (e.IsIntermittent && !e.IsTimeout)
+		hasError[e.Check] = hasError[e.Check] || (e.IsIntermittent && !e.MayComeFromSlowness())
 	}
 
 	return slices.DeleteFunc(slices.Clone(cases), func(c *testcase.Case) bool {
