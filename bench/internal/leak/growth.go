@@ -70,6 +70,14 @@ func (g growth) mayExceedLater(f figure) bool {
 	return g.newServerGrows(f)
 }
 
+func (g growth) isUndecided(f figure) bool { return g.mayExceedLater(f) || g.mayBeHidden(f) }
+
+// differs reports whether the new server has kept something, and the old server has kept clearly less or clearly more.
+func (g growth) differs(f figure) bool {
+	difference := math.Abs(g.of(newSide, f) - g.of(oldSide, f))
+	return g.mayExceedLater(f) && difference > g.limit(f) && !g.isRenamed(f)
+}
+
 func (g growth) newServerGrows(f figure) bool {
 	g.to[oldSide] = g.from[oldSide]
 	return g.excess(f) > g.limit(f)

@@ -118,16 +118,16 @@ func (s *Search) judge(ctx context.Context) error {
 		poll.Sleep(ctx, wait)
 	}
 
-	now, err := s.read(ctx)
+	// What has not grown with the items belongs to the pools that the scenarios have filled. Tomcat's pools make up much of the heap.
+	grown := filter(s.first.figures(), func(f figure) bool { return f != liveHeap && s.first.newServerGrows(f) })
+
+	// The timers of the two servers fire at different moments. So for a while, only one server may have the data of a scenario.
+	first, suspects, err := s.awaitCleanUp(ctx, s.first.from, grown, growth.differs)
 	if err != nil {
 		return err
 	}
 
-	// What has not grown with the items belongs to the pools that the scenarios have filled. Tomcat's pools make up much of the heap.
-	first := growth{s.first.from, now}
-	suspects := filter(first.figures(), func(f figure) bool { return f != liveHeap && first.exceeds(f) && s.first.newServerGrows(f) })
-
-	found, err := s.confirm(ctx, now, suspects)
+	found, err := s.confirm(ctx, first.to, suspects)
 	s.outcome.Found = append(s.outcome.Found, found...)
 	if err == nil && !s.hasExceededLimit {
 		s.note(describeLimits(first, s.kinds))
@@ -152,7 +152,7 @@ func (s *Search) confirm(ctx context.Context, now readings, suspects []figure) (
 	if err != nil {
 		return nil, err
 	}
-	last, suspects, err := s.awaitCleanUp(ctx, second.to, suspects)
+	last, suspects, err := s.awaitCleanUp(ctx, second.to, suspects, growth.isUndecided)
 	if err != nil {
 		return nil, err
 	}
@@ -182,12 +182,12 @@ func (s *Search) judgeLastRound(before, last growth, exceeding []figure) (confir
 	return nil
 }
 
-// judgeSecondRound repeats its round once if the clean-up after the scenarios may have hidden a leak.
+// judgeSecondRound repeats its round once if a late clean-up after the scenarios may have hidden a leak.
 func (s *Search) judgeSecondRound(ctx context.Context, from readings, suspects []figure) (growth, []figure, error) {
 	if err := s.sendSecondRound(ctx); err != nil {
 		return growth{}, nil, err
 	}
-	round, exceeding, err := s.awaitCleanUp(ctx, from, suspects)
+	round, exceeding, err := s.awaitCleanUp(ctx, from, suspects, growth.isUndecided)
 	hidden := filter(suspects, round.mayBeHidden)
 	if err != nil || len(hidden) == 0 {
 		return round, exceeding, err
@@ -197,15 +197,15 @@ func (s *Search) judgeSecondRound(ctx context.Context, from readings, suspects [
 	if err := s.sendSecondRound(ctx); err != nil {
 		return growth{}, nil, err
 	}
-	return s.awaitCleanUp(ctx, round.to, slices.Concat(exceeding, hidden))
+	return s.awaitCleanUp(ctx, round.to, slices.Concat(exceeding, hidden), growth.isUndecided)
 }
 
-// awaitCleanUp returns the growth in a round, and the suspects that exceed their limits. It ends early if no suspect is left.
-func (s *Search) awaitCleanUp(ctx context.Context, from readings, suspects []figure) (growth, []figure, error) {
-	const looks = 8
+// awaitCleanUp returns the growth in a round, and the suspects that exceed their limits. It ends early if no suspect is open.
+func (s *Search) awaitCleanUp(ctx context.Context, from readings, suspects []figure, isOpen func(growth, figure) bool) (growth, []figure, error) {
+	const looks = 15
 	end := time.Now().Add(s.cleanUp)
 
-	for {
+	for look := 0; ; look++ {
 		isLast := !time.Now().Before(end)
 		now, err := s.read(ctx)
 		if err != nil || ctx.Err() != nil {
@@ -213,9 +213,13 @@ func (s *Search) awaitCleanUp(ctx context.Context, from readings, suspects []fig
 		}
 
 		round := growth{from, now}
-		isOpen := slices.ContainsFunc(suspects, round.mayExceedLater) || slices.ContainsFunc(suspects, round.mayBeHidden)
-		if isLast || !isOpen {
+		open := filter(suspects, func(f figure) bool { return isOpen(round, f) })
+		if isLast || len(open) == 0 {
 			return round, filter(suspects, round.exceeds), nil
+		}
+
+		if look == 0 {
+			s.notify(fmt.Sprintf("leaks: waiting up to %s for the clean-up of %s", s.cleanUp, nameFigures(open)))
 		}
 		poll.Sleep(ctx, min(s.cleanUp/looks, time.Until(end)))
 	}

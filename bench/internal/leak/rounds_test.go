@@ -11,26 +11,53 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/internal/leak/traffic"
 )
 
-// withLeftovers adds what the scenarios leave, and what the server forgets during the second round.
-func withLeftovers(server model, amount float64) model {
+// withLeftovers adds what the scenarios leave, and what the server forgets some time after their end.
+func withLeftovers(server model, amount float64, delay time.Duration) model {
 	return model{holds: func(m *model) reading {
 		r := server.holds(m)
-		if age := time.Since(m.batches[0].at); age > 0 && age < cleanUpTime+time.Minute {
+		if age := time.Since(m.batches[0].at); age > 0 && age < cleanUpTime+delay {
 			r["Entry"] += amount
 		}
 		return r
 	}}
 }
 
+// delaysOfCleanUp are those of the old and the new server. The last clean-up falls into the second round.
+var delaysOfCleanUp = [][2]time.Duration{
+	{0, 40 * time.Second}, {40 * time.Second, 0}, {time.Minute, time.Minute}, {20 * time.Second, 70 * time.Second},
+	{70 * time.Second, 20 * time.Second}, {cleanUpTime + time.Minute, cleanUpTime + time.Minute},
+}
+
 func TestTheCleanUpAfterTheScenariosHidesNoLeak(t *testing.T) {
 	g := NewWithT(t)
-	old := withLeftovers(keepsNothing, 1400)
+	for _, delays := range delaysOfCleanUp {
+		for _, amount := range []float64{700, 9000} {
+			old := withLeftovers(keepsNothing, amount, delays[oldSide])
 
-	leaking := withLeftovers(keeping("Entry", 1, "instance", "", forever), 1400)
-	g.Expect(searchModels(t, old, leaking).Found).To(ConsistOf(HaveField("String()", "keeps 1 Entry for each instance (old build: 0)")))
+			leaking := withLeftovers(keeping("Entry", 1, "instance", "", forever), amount, delays[newSide])
+			leak := HaveField("String()", "keeps 1 Entry for each instance (old build: 0)")
+			g.Expect(searchModels(t, old, leaking).Found).To(ConsistOf(leak), "%v, %v", delays, amount)
 
-	for _, size := range []float64{500, 2500, 4500} {
-		g.Expect(searchModels(t, old, withLeftovers(caching(size), 1400)).Found).To(BeEmpty())
+			for _, size := range []float64{500, 2500, 4500} {
+				g.Expect(searchModels(t, old, withLeftovers(caching(size), amount, delays[newSide])).Found).To(BeEmpty())
+			}
+		}
+	}
+}
+
+func TestTimersOfEqualServersCauseNoSecondRound(t *testing.T) {
+	healthy := keeping("Entry", 1, "instance", "", time.Minute)
+
+	for _, delays := range delaysOfCleanUp {
+		batches := 0
+		tested := model{holds: func(m *model) reading {
+			batches = len(m.batches)
+			return withLeftovers(healthy, 1400, delays[newSide]).holds(m)
+		}}
+
+		searchModels(t, withLeftovers(healthy, 1400, delays[oldSide]), tested)
+
+		NewWithT(t).Expect(batches).To(Equal(2*len(traffic.Kinds())), "a trial and one round, with %v", delays)
 	}
 }
 

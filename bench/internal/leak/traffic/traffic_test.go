@@ -142,7 +142,7 @@ func TestStalledClientsStayConnected(t *testing.T) {
 
 		stall.Close(t.Context())
 		g.Eventually(source.Server().Connections).Should(BeEmpty())
-		g.Expect(countData(source.Server())).To(Equal(before))
+		g.Eventually(countData).WithArguments(source.Server()).Should(Equal(before)) // the data of a connection goes after that connection
 	})
 }
 
