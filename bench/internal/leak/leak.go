@@ -9,7 +9,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -197,7 +196,9 @@ func (s *Search) judgeSecondRound(ctx context.Context, from readings, suspects [
 	if err := s.sendSecondRound(ctx); err != nil {
 		return growth{}, nil, err
 	}
-	return s.awaitCleanUp(ctx, round.to, slices.Concat(exceeding, hidden), growth.isUndecided)
+
+	suspects = filter(suspects, func(f figure) bool { return round.exceeds(f) || round.mayBeHidden(f) })
+	return s.awaitCleanUp(ctx, round.to, suspects, growth.isUndecided)
 }
 
 // awaitCleanUp returns the growth in a round, and the suspects that exceed their limits. It ends early if no suspect is open.

@@ -39,7 +39,7 @@ func TestTheCleanUpAfterTheScenariosHidesNoLeak(t *testing.T) {
 			g.Expect(searchModels(t, old, leaking).Found).To(ConsistOf(leak), "%v, %v", delays, amount)
 
 			for _, size := range []float64{500, 2500, 4500} {
-				g.Expect(searchModels(t, old, withLeftovers(caching(size), amount, delays[newSide])).Found).To(BeEmpty())
+				g.Expect(searchModels(t, old, withLeftovers(caching(size), amount, delays[newSide])).Found).To(BeEmpty(), "%v, %v", delays, amount)
 			}
 		}
 	}
