@@ -72,8 +72,6 @@ func (g growth) mayExceedLater(f figure) bool {
 	return g.newServerGrows(f)
 }
 
-func (g growth) isUndecided(f figure) bool { return g.mayExceedLater(f) || g.mayBeHidden(f) }
-
 // differs reports whether the new server has kept something, and the old server has kept clearly less or clearly more.
 func (g growth) differs(f figure) bool {
 	difference := math.Abs(g.of(newSide, f) - g.of(oldSide, f))

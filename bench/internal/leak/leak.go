@@ -121,7 +121,8 @@ func (s *Search) judge(ctx context.Context) error {
 	grown := filter(s.first.figures(), func(f figure) bool { return f != liveHeap && s.first.newServerGrows(f) })
 
 	// The timers of the two servers fire at different moments. So for a while, only one server may have the data of a scenario.
-	first, suspects, err := s.awaitCleanUp(ctx, s.first.from, grown, growth.differs)
+	// Half the time is enough: the scenarios deregister their instances, and the last scenarios have no services.
+	first, suspects, err := s.readUntilSettled(ctx, s.first.from, grown, growth.differs, s.cleanUp/2)
 	if err != nil {
 		return err
 	}
@@ -151,7 +152,7 @@ func (s *Search) confirm(ctx context.Context, now readings, suspects []figure) (
 	if err != nil {
 		return nil, err
 	}
-	last, suspects, err := s.awaitCleanUp(ctx, second.to, suspects, growth.isUndecided)
+	last, suspects, err := s.awaitCleanUp(ctx, second.to, suspects)
 	if err != nil {
 		return nil, err
 	}
@@ -186,7 +187,7 @@ func (s *Search) judgeSecondRound(ctx context.Context, from readings, suspects [
 	if err := s.sendSecondRound(ctx); err != nil {
 		return growth{}, nil, err
 	}
-	round, exceeding, err := s.awaitCleanUp(ctx, from, suspects, growth.isUndecided)
+	round, exceeding, err := s.awaitCleanUp(ctx, from, suspects)
 	hidden := filter(suspects, round.mayBeHidden)
 	if err != nil || len(hidden) == 0 {
 		return round, exceeding, err
@@ -198,13 +199,21 @@ func (s *Search) judgeSecondRound(ctx context.Context, from readings, suspects [
 	}
 
 	suspects = filter(suspects, func(f figure) bool { return round.exceeds(f) || round.mayBeHidden(f) })
-	return s.awaitCleanUp(ctx, round.to, suspects, growth.isUndecided)
+	return s.awaitCleanUp(ctx, round.to, suspects)
 }
 
-// awaitCleanUp returns the growth in a round, and the suspects that exceed their limits. It ends early if no suspect is open.
-func (s *Search) awaitCleanUp(ctx context.Context, from readings, suspects []figure, isOpen func(growth, figure) bool) (growth, []figure, error) {
-	const looks = 15
-	end := time.Now().Add(s.cleanUp)
+// awaitCleanUp returns the growth in a round, and the suspects that exceed their limits. It ends early if no suspect is left.
+func (s *Search) awaitCleanUp(ctx context.Context, from readings, suspects []figure) (growth, []figure, error) {
+	isOpen := func(g growth, f figure) bool { return g.mayExceedLater(f) || g.mayBeHidden(f) }
+	return s.readUntilSettled(ctx, from, suspects, isOpen, s.cleanUp)
+}
+
+// readUntilSettled returns the growth and the suspects that exceed their limits, once no suspect is open or the longest time has passed.
+func (s *Search) readUntilSettled(
+	ctx context.Context, from readings, suspects []figure, isOpen func(growth, figure) bool, longest time.Duration,
+) (growth, []figure, error) {
+	const looks = 8
+	end := time.Now().Add(longest)
 
 	for look := 0; ; look++ {
 		isLast := !time.Now().Before(end)
@@ -220,9 +229,9 @@ func (s *Search) awaitCleanUp(ctx context.Context, from readings, suspects []fig
 		}
 
 		if look == 0 {
-			s.notify(fmt.Sprintf("leaks: waiting up to %s for the clean-up of %s", s.cleanUp, nameFigures(open)))
+			s.notify(fmt.Sprintf("leaks: waiting up to %s for the clean-up of %s", longest.Round(time.Second), nameFigures(open)))
 		}
-		poll.Sleep(ctx, min(s.cleanUp/looks, time.Until(end)))
+		poll.Sleep(ctx, min(longest/looks, time.Until(end)))
 	}
 }
 
