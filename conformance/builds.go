@@ -48,6 +48,12 @@ type side struct {
 	cleanup *reports.Cleanup
 }
 
+// newOldSide needs options with Base and Baseline.
+func newOldSide(o Options) *side {
+	testedAs := fixtures.Target{Line: o.Baseline.file.Line, Release: o.Baseline.file.Target.Release}
+	return &side{name: "the old build", options: o, start: o.Base, testedAs: testedAs}
+}
+
 // repetition is a complete run of some checks. The zero value stands for a run that could not be made.
 type repetition struct {
 	log *reports.Log
@@ -109,14 +115,8 @@ func (s *side) run(ctx context.Context, round suspect.Round, keep *Baseline) rep
 		return repetition{}
 	}
 
-	o := s.options
-	o.Source = s.source
-	o.Keep = keep
-	o.Sink = nil
-	o.Observer = nil
+	o := s.optionsOfRun(keep)
 	o.Budget = 0
-	o.Header.Target.Doubt = s.source.Target().Doubt()
-
 	o.round = &round
 	o.Select = slices.Sorted(maps.Keys(round.Cases))
 	o.Copies = engine.Copies{Parallel: round.Times, Sequential: round.SequentialTimes}
@@ -139,6 +139,17 @@ func (s *side) run(ctx context.Context, round suspect.Round, keep *Baseline) rep
 		s.close()
 	}
 	return repetition{log: log, results: plan.ResultsOfCopies(log), isDisposable: isDisposable}
+}
+
+// optionsOfRun returns the options of the main run for the open server of the side.
+func (s *side) optionsOfRun(keep *Baseline) Options {
+	o := s.options
+	o.Source = s.source
+	o.Keep = keep
+	o.Sink = nil
+	o.Observer = nil
+	o.Header.Target.Doubt = s.source.Target().Doubt()
+	return o
 }
 
 // noteCleanup keeps the report of the last run, because the journal of a server adds up what its runs have left.

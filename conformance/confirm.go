@@ -9,7 +9,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/suspect"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -58,8 +57,7 @@ func newConfirmation(o Options, log *reports.Log) *confirmation {
 
 	c.newSide = &side{name: "the tested build", options: o, start: o.Fresh, testedAs: *o.Source.Target(), cleanup: log.End.Cleanup}
 	if o.Base != nil && o.Baseline != nil {
-		testedAs := fixtures.Target{Line: o.Baseline.file.Line, Release: o.Baseline.file.Target.Release}
-		c.oldSide = &side{name: "the old build", options: o, start: o.Base, testedAs: testedAs}
+		c.oldSide = newOldSide(o)
 	}
 	return c
 }

@@ -68,6 +68,8 @@ type Options struct {
 
 	// round is nil in the main run.
 	round *suspect.Round
+	// isControl is true for a main run that only shows whether the server survives it.
+	isControl bool
 }
 
 // Plan returns what Run will do. It fails if the selection matches nothing. It reads from the server which writes would harm it.
@@ -219,7 +221,7 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 
 // confirmerFor returns the function for engine.Session.Confirm. Its context lacks the values for the servers of the main run.
 func confirmerFor(ctx context.Context, o Options) func(*reports.Log) {
-	if o.round != nil || (o.Keep == nil && o.Baseline == nil) {
+	if o.round != nil || o.isControl || (o.Keep == nil && o.Baseline == nil) {
 		return nil
 	}
 	return func(log *reports.Log) { confirm(ctx, o, log) }

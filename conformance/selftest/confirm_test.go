@@ -296,3 +296,19 @@ func TestABaselineRunRepeatsWhatItCouldNotKeep(t *testing.T) {
 	expectExit(t, run, reports.ExitInconclusive)
 	NewWithT(t).Expect(run.Checks).To(ContainElement(HaveField("Code", reports.NoUsableCase)))
 }
+
+func TestARunningServerIsNoControlForACrash(t *testing.T) {
+	_, baseline := new(faultyBuild).gate(t, readCheck, nil, nil)
+
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		running := &faultyBuild{fault: garbage, every: 1}
+		o := conformance.Options{Sweep: true, Baseline: baseline, Base: running.starter(t, readCheck)}
+		o.Select = []string{readCheck}
+
+		_, err := conformance.RunControl(t.Context(), o, reports.Stop{At: time.Second})
+
+		g.Expect(err).To(MatchError(ContainSubstring("running server")))
+		g.Expect(running.requests.Load()).To(BeZero())
+	})
+}

@@ -76,19 +76,25 @@ func (f *conformanceFlags) testBase(c *cobra.Command, o conformance.Options, nee
 	cli.Notifier(c)("testing the old build, to make the baseline")
 
 	var run *reports.Run
-	o.Keep = conformance.NewBaseline()
-	err := f.use(c, f.old, needs, func(servers *target.Servers) error {
+	err := f.useUntilComplete(c, f.old, needs, func(servers *target.Servers, needs target.Options) error {
+		o.Keep = conformance.NewBaseline()
 		o.Source = f.limited(servers.Source, needs)
 		if f.old.IsOwned() {
 			o.Fresh = f.starter(f.old.Spec, needs, "again", sync.OnceValue(servers.Close))
 		}
 
 		log, err := record(c, o, f.command(c))
-		if err == nil {
-			run = reports.Assemble(log)
-			err = errorOfBase(run)
+		if err != nil {
+			return err
 		}
-		return err
+
+		isExcused := f.excusesCrashOfOld(log)
+		if isExcused {
+			return errTestAgain
+		}
+
+		run = reports.Assemble(log)
+		return errorOfBase(run)
 	})
 	if err != nil {
 		return nil, exit.With(exit.Code(err), fmt.Errorf("--base: %w", err))

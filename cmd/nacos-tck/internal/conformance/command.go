@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"time"
 
@@ -46,6 +47,7 @@ type conformanceFlags struct {
 	testsBothAsRunning bool
 	// madeBaseline is the directory with the baseline that this command has made, or empty.
 	madeBaseline string
+	crashes      crashes
 }
 
 // New returns the command "conformance".
@@ -155,7 +157,7 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 		}
 	}
 
-	return f.use(c, &f.tested, needs, func(servers *target.Servers) error {
+	return f.useUntilComplete(c, &f.tested, needs, func(servers *target.Servers, needs target.Options) error {
 		o.Source = f.limited(servers.Source, needs)
 		f.addBuilds(&o, servers, needs)
 
@@ -261,13 +263,20 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 		o.Sink = sink
 		o.Keep = conformance.NewBaseline()
 	}
+	o.Header.Statements = f.crashes.ofEarlierRuns()
 	load := conformance.MeasureLoad(target)
 	log, err := record(c, o, f.command(c))
 	if err != nil {
 		return 0, err
 	}
+
+	isExcused := f.excusesCrashOfNew(c, o, log)
+	if isExcused {
+		return 0, errTestAgain
+	}
+
 	run := reports.Assemble(log)
-	run.Statements = append(run.Statements, conformance.NotTested(run)...)
+	run.Statements = slices.Concat(f.crashes.control, run.Statements, conformance.NotTested(run))
 	if err := errors.Join(f.Save(run, known), f.saveBaseline(o.Keep), cli.PrintRun(c, run)); err != nil {
 		return 0, err
 	}
@@ -283,9 +292,11 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 	return run.Exit, nil
 }
 
-// record runs the tests, and shows their progress.
+// record runs the tests, and shows their progress. It keeps only the statements of the header.
 func record(c *cobra.Command, o conformance.Options, command string) (*reports.Log, error) {
+	statements := o.Header.Statements
 	o.Header = headerOf(o.Source.Target(), command)
+	o.Header.Statements = statements
 	o.Observer = reports.NewProgress(c.ErrOrStderr(), cli.IsTerminal(c.ErrOrStderr()))
 
 	log, err := conformance.Run(c.Context(), o)

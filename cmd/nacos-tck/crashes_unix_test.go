@@ -1,0 +1,60 @@
+//go:build unix
+
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// crashingBuild returns the command of a reference server. The starts whose numbers match a pattern of the shell end after the first
+// request for a history, because their output is closed.
+func crashingBuild(t *testing.T, pattern string) string {
+	const script = `echo >> '%[1]s'; case $(grep -c '' '%[1]s') in %[2]s) %[3]s --access-log - | grep -q /cs/history;; *) exec %[3]s;; esac`
+
+	starts := filepath.Join(t.TempDir(), "starts")
+	serve := fmt.Sprintf("'%s' serve --port {port}", os.Args[0])
+	return fmt.Sprintf(script, starts, pattern, serve)
+}
+
+func TestACrashCountsUnlessTheOldBuildCrashesToo(t *testing.T) {
+	testenv.Long(t)
+	testenv.Repetitive(t)
+	testenv.Program(t, "sh")
+	t.Parallel()
+
+	// The first start of the old build makes the baseline.
+	for name, test := range map[string]struct {
+		oldCrashes, newCrashes string
+		exit                   int
+		says                   string
+		keptLogs               int
+	}{
+		"only the new build, once": {"never", "1", reports.ExitTarget, "has not crashed under the same load (runs: 6)", 0},
+		"both builds, once":        {"3", "1", reports.ExitExpected, "1 of the old build, and 1 of the tested build", 1},
+		"the new build, always":    {"1", "*", reports.ExitTarget, "1 of the old build, and 3 of the tested build", 3},
+		"the old build, always":    {"*", "never", reports.ExitTarget, "--base: the server stopped responding", 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			g := NewWithT(t)
+			old := crashingBuild(t, test.oldCrashes)
+			tested := crashingBuild(t, test.newCrashes)
+			out := t.TempDir()
+
+			r := run(t, "conformance", "--select", "config.sweep.list-history.v1", "--process", tested, "--base", old, "--out", out)
+
+			g.Expect(r.code).To(Equal(test.exit), r.stdout+r.stderr)
+			g.Expect(strings.Join(strings.Fields(r.stdout+r.stderr), " ")).To(ContainSubstring(test.says))
+			g.Expect(filepath.Glob(filepath.Join(out, "crash-*.ndjson"))).To(HaveLen(test.keptLogs))
+		})
+	}
+}

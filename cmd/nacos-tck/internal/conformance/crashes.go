@@ -1,0 +1,137 @@
+package conformance
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// mostCrashes is the number of crashes after which a build is not tested again.
+const mostCrashes = 4
+
+// errTestAgain ends a run whose crash is no finding, because the old build crashes too.
+var errTestAgain = errors.New("the build must be tested again")
+
+// crashes has the reasons of the runs that have lost their servers.
+type crashes struct {
+	ofOld, ofNew []string
+	// control says why the control has not excused a crash, or is nil.
+	control []reports.Statement
+}
+
+// useUntilComplete tests a build again while run returns errTestAgain. run gets the options of its servers.
+func (f *conformanceFlags) useUntilComplete(
+	c *cobra.Command, build *cli.TargetFlags, needs target.Options, run func(*target.Servers, target.Options) error,
+) error {
+	dir := needs.LogDir
+	for number := 1; ; number++ {
+		isComplete := true
+		err := f.use(c, build, needs, func(servers *target.Servers) error {
+			err := run(servers, needs)
+			if errors.Is(err, errTestAgain) {
+				isComplete = false
+				return nil
+			}
+			return err
+		})
+		if isComplete || err != nil {
+			return err
+		}
+
+		cli.Notifier(c)("warning: the old build has crashed or hung, so a crash is no finding: the run begins again")
+		if dir != "" {
+			needs.LogDir = filepath.Join(dir, "servers", fmt.Sprint("run-", number+1))
+		}
+		if err := keepLogOfCrash(dir, number); err != nil {
+			return err
+		}
+	}
+}
+
+// keepLogOfCrash makes room for the next event log. The run of the old build has no such file.
+func keepLogOfCrash(dir string, number int) error {
+	if dir == "" {
+		return nil
+	}
+
+	err := os.Rename(filepath.Join(dir, reports.LogFile), filepath.Join(dir, fmt.Sprintf("crash-%d.ndjson", number)))
+	if errors.Is(err, os.ErrNotExist) {
+		return nil
+	}
+	return err
+}
+
+// mayTestAgain is false for a running server and for a database of the user, which keep the data of a run that has crashed.
+func mayTestAgain(build *cli.TargetFlags) bool {
+	return build != nil && build.IsOwned() && !build.NamesDatabase()
+}
+
+func hasLostServer(log *reports.Log) bool {
+	return log.Stop != nil && log.Stop.Cause == reports.CauseTargetLost
+}
+
+// excusesCrashOfOld reports whether the run that makes the baseline has lost its server, and may begin again.
+func (f *conformanceFlags) excusesCrashOfOld(log *reports.Log) bool {
+	if !hasLostServer(log) || !mayTestAgain(f.old) {
+		return false
+	}
+
+	f.crashes.ofOld = append(f.crashes.ofOld, log.Stop.Reason)
+	return len(f.crashes.ofOld) < mostCrashes
+}
+
+// excusesCrashOfNew reports whether the main run has lost its server, and may begin again. A run without a crash clears nothing,
+// so the old build must have crashed too. If that has not happened yet, the old build gets the same load now.
+func (f *conformanceFlags) excusesCrashOfNew(c *cobra.Command, o conformance.Options, log *reports.Log) bool {
+	if !hasLostServer(log) || !mayTestAgain(&f.tested) || !mayTestAgain(f.old) {
+		return false
+	}
+
+	f.crashes.ofNew = append(f.crashes.ofNew, log.Stop.Reason)
+	if len(f.crashes.ofOld) == 0 {
+		cli.Notifier(c)(f.target.Hide(log.Stop.Reason))
+		cli.Notifier(c)("giving the old build the same load, to see whether it crashes too; that can take a quarter of an hour")
+
+		o.Header = log.Header
+		f.crashes.addControl(conformance.RunControl(c.Context(), o, *log.Stop))
+	}
+	return len(f.crashes.ofOld) > 0 && len(f.crashes.ofNew) < mostCrashes
+}
+
+func (c *crashes) addControl(control conformance.Control, err error) {
+	switch {
+	case err != nil:
+		c.control = warning(fmt.Sprintf("Whether the old build crashes too is unknown: %v.", err))
+	case control.Crash == "":
+		c.control = warning(fmt.Sprintf("The old build has not crashed under the same load (runs: %d).", control.Runs))
+	default:
+		c.ofOld = append(c.ofOld, control.Crash)
+	}
+}
+
+// ofEarlierRuns returns a warning for the next run, if a build has crashed.
+func (c *crashes) ofEarlierRuns() []reports.Statement {
+	if len(c.ofOld) == 0 {
+		return nil
+	}
+
+	details := []string{"the old build: " + c.ofOld[0]}
+	for _, reason := range c.ofNew {
+		details = append(details, "the tested build: "+reason)
+	}
+
+	const format = "Runs before this one have ended with a crash or a hang: %d of the old build, and %d of the tested build."
+	return warning(fmt.Sprintf(format, len(c.ofOld), len(c.ofNew)), details...)
+}
+
+func warning(text string, details ...string) []reports.Statement {
+	return []reports.Statement{{Topic: "crashes", Kind: reports.StatementWarning, Text: text, Details: details}}
+}
