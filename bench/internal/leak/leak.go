@@ -127,6 +127,11 @@ func (s *Search) judge(ctx context.Context) error {
 		return err
 	}
 
+	hidden := filter(grown, func(f figure) bool { return first.differs(f) && !first.exceeds(f) })
+	if len(hidden) > 0 {
+		s.note("could have gone unseen: a leak of what both servers have kept, and the old server more: " + nameFigures(hidden))
+	}
+
 	found, err := s.confirm(ctx, first.to, suspects)
 	s.outcome.Found = append(s.outcome.Found, found...)
 	if err == nil && !s.hasExceededLimit {

@@ -45,6 +45,14 @@ func TestTheCleanUpAfterTheScenariosHidesNoLeak(t *testing.T) {
 	}
 }
 
+func TestDataThatOnlyTheOldServerKeepsIsNamed(t *testing.T) {
+	old := withLeftovers(keepsNothing, 9000, forever)
+
+	found := searchModels(t, old, keeping("Entry", 1, "instance", "", forever))
+
+	NewWithT(t).Expect(found.Notes).To(ContainElement(MatchRegexp("^could have gone unseen: .*: Entry$")))
+}
+
 func TestTimersOfEqualServersCauseNoSecondRound(t *testing.T) {
 	healthy := keeping("Entry", 1, "instance", "", time.Minute)
 
