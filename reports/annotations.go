@@ -33,6 +33,12 @@ func WriteAnnotations(w io.Writer, run *Run) error {
 		b.WriteString(annotation(e.Fails(), fmt.Sprintf("%d. %s (%s)", e.Number, impactTitles[e.impact], e.Extent()), lines...))
 	}
 
+	for _, s := range run.Statements {
+		if s.Topic == TopicCrashes {
+			b.WriteString(annotation(false, "A server has crashed", s.Text))
+		}
+	}
+
 	for i, p := range run.Problems() {
 		if i == mostAnnotations || run.Baseline != nil {
 			break

@@ -19,6 +19,9 @@ type Statement struct {
 	Files []string `json:"files,omitempty"`
 }
 
+// TopicCrashes is the topic of the warnings about the crashes of two builds. They are annotations too, because their run can pass.
+const TopicCrashes = "crashes"
+
 // StatementKind says where reports show a statement.
 type StatementKind string
 

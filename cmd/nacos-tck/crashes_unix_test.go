@@ -15,14 +15,13 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// crashingBuild returns the command of a reference server. The starts whose numbers match a pattern of the shell end after the first
-// request for a history, because their output is closed.
+// crashingBuild returns the command of a reference server that counts the runs which ask for a history. In the runs whose numbers
+// match a pattern of the shell, the server ends after that request, because its output is closed.
 func crashingBuild(t *testing.T, pattern string) string {
-	const script = `echo >> '%[1]s'; case $(grep -c '' '%[1]s') in %[2]s) %[3]s --access-log - | grep -q /cs/history;; *) exec %[3]s;; esac`
+	const script = `'%[1]s' serve --port {port} --data {data} --access-log - | ` +
+		`(grep -q /cs/history && echo >> '%[2]s' && case $(grep -c '' '%[2]s') in %[3]s) exit;; esac; cat > /dev/null)`
 
-	starts := filepath.Join(t.TempDir(), "starts")
-	serve := fmt.Sprintf("'%s' serve --port {port}", os.Args[0])
-	return fmt.Sprintf(script, starts, pattern, serve)
+	return fmt.Sprintf(script, os.Args[0], filepath.Join(t.TempDir(), "runs"), pattern)
 }
 
 func TestACrashCountsUnlessTheOldBuildCrashesToo(t *testing.T) {
@@ -31,17 +30,18 @@ func TestACrashCountsUnlessTheOldBuildCrashesToo(t *testing.T) {
 	testenv.Program(t, "sh")
 	t.Parallel()
 
-	// The first start of the old build makes the baseline.
+	// The first run of the old build makes the baseline.
 	for name, test := range map[string]struct {
 		oldCrashes, newCrashes string
 		exit                   int
 		says                   string
 		keptLogs               int
 	}{
-		"only the new build, once": {"never", "1", reports.ExitTarget, "has not crashed under the same load (runs: 6)", 0},
-		"both builds, once":        {"3", "1", reports.ExitExpected, "1 of the old build, and 1 of the tested build", 1},
-		"the new build, always":    {"1", "*", reports.ExitTarget, "1 of the old build, and 3 of the tested build", 3},
-		"the old build, always":    {"*", "never", reports.ExitTarget, "--base: the server stopped responding", 0},
+		"only the new build, once":   {"never", "1", reports.ExitTarget, "has not crashed under the same load (runs: 6)", 0},
+		"both builds, once":          {"3", "1", reports.ExitExpected, "1 of the old build, and 1 of the tested build", 1},
+		"the new build, always":      {"1", "*", reports.ExitTarget, "has not crashed under the same load (runs: 6)", 1},
+		"both builds, nearly always": {"[!2]", "*", reports.ExitTarget, "3 of the old build, and 3 of the tested build", 3},
+		"the old build, always":      {"*", "never", reports.ExitTarget, "--base: the server stopped responding", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -55,6 +55,9 @@ func TestACrashCountsUnlessTheOldBuildCrashesToo(t *testing.T) {
 			g.Expect(r.code).To(Equal(test.exit), r.stdout+r.stderr)
 			g.Expect(strings.Join(strings.Fields(r.stdout+r.stderr), " ")).To(ContainSubstring(test.says))
 			g.Expect(filepath.Glob(filepath.Join(out, "crash-*.ndjson"))).To(HaveLen(test.keptLogs))
+			if test.keptLogs > 0 {
+				g.Expect(os.ReadFile(filepath.Join(out, "annotations.txt"))).To(ContainSubstring("::warning title=A server has crashed"))
+			}
 		})
 	}
 }

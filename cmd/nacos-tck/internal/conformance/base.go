@@ -88,7 +88,7 @@ func (f *conformanceFlags) testBase(c *cobra.Command, o conformance.Options, nee
 			return err
 		}
 
-		isExcused := f.excusesCrashOfOld(log)
+		isExcused := f.excusesCrashOfOld(c, log)
 		if isExcused {
 			return errTestAgain
 		}

@@ -1,11 +1,17 @@
 package conformance
 
 import (
+	"io"
+	"slices"
 	"testing"
 
+	"github.com/spf13/cobra"
+
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 func TestOldDistributionKeepsItsJarsOnlyBesideAnother(t *testing.T) {
@@ -21,6 +27,38 @@ func TestOldDistributionKeepsItsJarsOnlyBesideAnother(t *testing.T) {
 
 		if found := old.Target().Jars; len(found) != test.jars {
 			t.Errorf("%s: expected %d jars, found %v", test.tested.Noun(), test.jars, found)
+		}
+	}
+}
+
+func TestOnlyABuildThatStartsEmptyIsTestedAgainAfterACrash(t *testing.T) {
+	lost := &reports.Log{Stop: &reports.Stop{Cause: reports.CauseTargetLost}}
+	empty := cli.TargetFlags{Spec: target.Spec{Process: "serve {port} {data}"}}
+	c := &cobra.Command{}
+	c.SetErr(io.Discard)
+
+	for _, test := range []struct {
+		spec      target.Spec
+		isExcused bool
+	}{
+		{empty.Spec, true},
+		{target.Spec{Dist: "nacos.zip"}, true},
+		{target.Spec{Dist: "nacos.zip", Properties: []string{"db.url.0=jdbc:mysql://127.0.0.1/mine"}}, false},
+		{target.Spec{Process: "serve {port}"}, false},
+		{target.Spec{Process: "serve {port} {data} jdbc:mysql://127.0.0.1/mine"}, false},
+		{target.Spec{Address: fixtures.Address{URL: "http://127.0.0.1:8848"}}, false},
+	} {
+		build := cli.TargetFlags{Spec: test.spec}
+		ofOld := conformanceFlags{old: &build, tested: empty}
+		ofNew := conformanceFlags{old: &empty, tested: build, crashes: crashes{ofOld: []string{"panic"}}}
+
+		found := []bool{
+			ofOld.excusesCrashOfOld(c, lost),
+			ofOld.excusesCrashOfNew(c, conformance.Options{}, lost),
+			ofNew.excusesCrashOfNew(c, conformance.Options{}, lost),
+		}
+		if slices.Contains(found, !test.isExcused) {
+			t.Errorf("%+v: expected %t each time, found %v", test.spec, test.isExcused, found)
 		}
 	}
 }

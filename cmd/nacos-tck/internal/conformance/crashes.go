@@ -1,6 +1,8 @@
 package conformance
 
 import (
+	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -32,46 +34,45 @@ func (f *conformanceFlags) useUntilComplete(
 	c *cobra.Command, build *cli.TargetFlags, needs target.Options, run func(*target.Servers, target.Options) error,
 ) error {
 	dir := needs.LogDir
-	for number := 1; ; number++ {
-		isComplete := true
+	for number := 2; ; number++ {
 		err := f.use(c, build, needs, func(servers *target.Servers) error {
 			err := run(servers, needs)
 			if errors.Is(err, errTestAgain) {
-				isComplete = false
-				return nil
+				return cmp.Or(servers.Close(), err) // no run begins beside a server that is left
 			}
 			return err
 		})
-		if isComplete || err != nil {
+		if !errors.Is(err, errTestAgain) {
 			return err
 		}
 
-		cli.Notifier(c)("warning: the old build has crashed or hung, so a crash is no finding: the run begins again")
-		if dir != "" {
-			needs.LogDir = filepath.Join(dir, "servers", fmt.Sprint("run-", number+1))
+		cli.Notifier(c)("warning: the old build has crashed or hung, so the run begins again")
+		if dir == "" {
+			continue
 		}
-		if err := keepLogOfCrash(dir, number); err != nil {
+
+		needs.LogDir = filepath.Join(dir, "servers", fmt.Sprint("run-", number))
+		if err := keepLogOfCrash(dir); err != nil {
 			return err
 		}
 	}
 }
 
-// keepLogOfCrash makes room for the next event log. The run of the old build has no such file.
-func keepLogOfCrash(dir string, number int) error {
-	if dir == "" {
-		return nil
+// keepLogOfCrash gives the event log the first free name. The run of the old build has no such file.
+func keepLogOfCrash(dir string) error {
+	log := filepath.Join(dir, reports.LogFile)
+	for number := 1; exists(log); number++ {
+		kept := filepath.Join(dir, fmt.Sprintf("crash-%d.ndjson", number))
+		if !exists(kept) {
+			return os.Rename(log, kept)
+		}
 	}
-
-	err := os.Rename(filepath.Join(dir, reports.LogFile), filepath.Join(dir, fmt.Sprintf("crash-%d.ndjson", number)))
-	if errors.Is(err, os.ErrNotExist) {
-		return nil
-	}
-	return err
+	return nil
 }
 
-// mayTestAgain is false for a running server and for a database of the user, which keep the data of a run that has crashed.
-func mayTestAgain(build *cli.TargetFlags) bool {
-	return build != nil && build.IsOwned() && !build.NamesDatabase()
+func exists(path string) bool {
+	_, err := os.Lstat(path)
+	return err == nil
 }
 
 func hasLostServer(log *reports.Log) bool {
@@ -79,35 +80,42 @@ func hasLostServer(log *reports.Log) bool {
 }
 
 // excusesCrashOfOld reports whether the run that makes the baseline has lost its server, and may begin again.
-func (f *conformanceFlags) excusesCrashOfOld(log *reports.Log) bool {
-	if !hasLostServer(log) || !mayTestAgain(f.old) {
+func (f *conformanceFlags) excusesCrashOfOld(c *cobra.Command, log *reports.Log) bool {
+	if !hasLostServer(log) || !f.old.StartsEmpty() {
 		return false
 	}
 
+	cli.Notifier(c)("the old build: " + f.target.Hide(log.Stop.Reason))
 	f.crashes.ofOld = append(f.crashes.ofOld, log.Stop.Reason)
 	return len(f.crashes.ofOld) < mostCrashes
 }
 
 // excusesCrashOfNew reports whether the main run has lost its server, and may begin again. A run without a crash clears nothing,
-// so the old build must have crashed too. If that has not happened yet, the old build gets the same load now.
+// so the old build must have crashed as often. If that has not happened yet, the old build gets the same load now.
 func (f *conformanceFlags) excusesCrashOfNew(c *cobra.Command, o conformance.Options, log *reports.Log) bool {
-	if !hasLostServer(log) || !mayTestAgain(&f.tested) || !mayTestAgain(f.old) {
+	// On data that the crash has left, the old build could crash too.
+	if !hasLostServer(log) || f.old == nil || !f.old.StartsEmpty() || !f.tested.StartsEmpty() {
 		return false
 	}
 
+	cli.Notifier(c)("the tested build: " + f.target.Hide(log.Stop.Reason))
 	f.crashes.ofNew = append(f.crashes.ofNew, log.Stop.Reason)
-	if len(f.crashes.ofOld) == 0 {
-		cli.Notifier(c)(f.target.Hide(log.Stop.Reason))
-		cli.Notifier(c)("giving the old build the same load, to see whether it crashes too; that can take a quarter of an hour")
+	if len(f.crashes.ofNew) == mostCrashes {
+		return false
+	}
 
+	if len(f.crashes.ofOld) < len(f.crashes.ofNew) {
+		cli.Notifier(c)("giving the old build the same load, to see whether it crashes too; that can take a quarter of an hour")
 		o.Header = log.Header
 		f.crashes.addControl(conformance.RunControl(c.Context(), o, *log.Stop))
 	}
-	return len(f.crashes.ofOld) > 0 && len(f.crashes.ofNew) < mostCrashes
+	return len(f.crashes.ofOld) >= len(f.crashes.ofNew)
 }
 
 func (c *crashes) addControl(control conformance.Control, err error) {
 	switch {
+	case errors.Is(err, context.Canceled):
+		c.control = warning("Whether the old build crashes too is unknown, because its run was interrupted.")
 	case err != nil:
 		c.control = warning(fmt.Sprintf("Whether the old build crashes too is unknown: %v.", err))
 	case control.Crash == "":
@@ -123,7 +131,10 @@ func (c *crashes) ofEarlierRuns() []reports.Statement {
 		return nil
 	}
 
-	details := []string{"the old build: " + c.ofOld[0]}
+	var details []string
+	for _, reason := range c.ofOld {
+		details = append(details, "the old build: "+reason)
+	}
 	for _, reason := range c.ofNew {
 		details = append(details, "the tested build: "+reason)
 	}
@@ -133,5 +144,5 @@ func (c *crashes) ofEarlierRuns() []reports.Statement {
 }
 
 func warning(text string, details ...string) []reports.Statement {
-	return []reports.Statement{{Topic: "crashes", Kind: reports.StatementWarning, Text: text, Details: details}}
+	return []reports.Statement{{Topic: reports.TopicCrashes, Kind: reports.StatementWarning, Text: text, Details: details}}
 }
