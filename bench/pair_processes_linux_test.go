@@ -16,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 // listenAsServer makes this process listen at a port, and returns its address.
@@ -44,6 +45,7 @@ func TestOnlyCertainlyWrongProcessesAreRefused(t *testing.T) {
 }
 
 func TestASetSearchesForLeaks(t *testing.T) {
+	testenv.Long(t)
 	listenAsServer(t)
 
 	synctest.Test(t, func(t *testing.T) {

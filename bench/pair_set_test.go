@@ -18,6 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 // smallSet has a scenario for each kind of request.
@@ -32,6 +33,7 @@ func smallSet(t *testing.T, requests ...string) (set []*scenario.Scenario) {
 }
 
 func TestASetHasOneVerdict(t *testing.T) {
+	testenv.Long(t)
 	// The faults begin with the first heartbeat of the warm-up.
 	const warmUp = 12 * time.Second
 	slowAtFirst := func(c *call) {
@@ -92,6 +94,7 @@ func TestASetHasOneVerdict(t *testing.T) {
 }
 
 func TestPairsCompareWhatBothLinesHave(t *testing.T) {
+	testenv.Long(t)
 	const (
 		mix = `{description: x, rate: 4, duration: 10s, services: 4, instances: 1,
 			operations: [{send: change-config, over: http}, {send: change-config, over: grpc}, {send: get-config, over: http}]}`

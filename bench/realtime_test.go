@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
 
@@ -121,6 +122,7 @@ func runUntilAllAreAnswered(t *testing.T, s scenario.Scenario) *result.Run {
 }
 
 func TestInRealTime(t *testing.T) {
+	testenv.Long(t)
 	t.Setenv("XDG_CACHE_HOME", t.TempDir()) // for the undo logs
 	t.Run("a pair takes all turns", testPairInRealTime)
 	t.Run("intervals end during the load", testIntervalsInRealTime)

@@ -226,6 +226,7 @@ func TestUpgradesThatHarmApplicationsFail(t *testing.T) {
 }
 
 func TestUpgradesThatApplicationsDoNotNoticePass(t *testing.T) {
+	testenv.Long(t)
 	expectSuccesses(t, []upgradeCase{
 		{name: "two of five clients leave", clients: 5, script: func(s *site) { s.setClients(1, 3); s.upgrade("2.5") }, says: "127.9.1.1:5"},
 		{

@@ -94,6 +94,7 @@ func TestARehearsalRestartsEachNodeAndThenAll(t *testing.T) {
 }
 
 func TestRestartsAddLessThanAThirdToARehearsal(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	g := NewWithT(t)
 	server := inprocess.Options{Nodes: 1, Line: "2.2", Upgrade: "2.5"}

@@ -185,6 +185,7 @@ func TestBenchParts(t *testing.T) {
 
 // TestNacosBench: each kind of request of the official load generator gives a result.
 func TestNacosBench(t *testing.T) {
+	testenv.Long(t)
 	testenv.Repetitive(t)
 	t.Parallel()
 	for _, api := range benchcommand.NacosBenchAPIs {

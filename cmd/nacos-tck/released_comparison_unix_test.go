@@ -90,6 +90,7 @@ func unexpectedIn(run *reports.Run) (lines string) {
 }
 
 func TestReleasedComparisonsAcceptOnlyTheirChanges(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	eachComparison(t, testenv.Some(t, comparisonFiles(t), 1), func(t *testing.T, c comparison) {
 		const search = "config.sweep.search-configs.v1"

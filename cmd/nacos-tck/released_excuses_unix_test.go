@@ -18,6 +18,7 @@ import (
 )
 
 func TestReleasedBaselineExcusesItsFailureAndAcceptedChanges(t *testing.T) {
+	testenv.Long(t)
 	testenv.Repetitive(t)
 	t.Parallel()
 	eachReleased(t, "baseline", func(t *testing.T, dir string) {
@@ -34,6 +35,7 @@ func TestReleasedBaselineExcusesItsFailureAndAcceptedChanges(t *testing.T) {
 }
 
 func TestReleasedBaselineComparesOldData(t *testing.T) {
+	testenv.Long(t)
 	testenv.Repetitive(t)
 	t.Parallel()
 	mutants := map[string]string{

@@ -26,6 +26,7 @@ import (
 // TestNoSecretReachesAnyOutput gives marked secrets to the commands, and searches all that they print and write.
 // It is not parallel, because it changes the environment and the working directory.
 func TestNoSecretReachesAnyOutput(t *testing.T) {
+	testenv.Long(t)
 	testenv.Repetitive(t)
 	for name, test := range map[string]func(*secretSearch){
 		"flags":            (*secretSearch).inAllFlags,

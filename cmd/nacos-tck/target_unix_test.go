@@ -19,6 +19,7 @@ import (
 
 // TestEveryEndOfARunRestoresTheServer ends a run while it has the beat check of the whole server off.
 func TestEveryEndOfARunRestoresTheServer(t *testing.T) {
+	testenv.Long(t)
 	testenv.Repetitive(t)
 	t.Parallel()
 	signal := func(s syscall.Signal) func(*exec.Cmd, io.Closer) {

@@ -73,6 +73,7 @@ func TestARouteThatFailsNowAndThenFailsItsBaseline(t *testing.T) {
 }
 
 func TestARegistrationThatEndsWithOneDroppedConnectionIsNoChange(t *testing.T) {
+	testenv.Long(t)
 	testenv.Repetitive(t)
 	dropping := func(connections int64, o conformance.Options) (run *reports.Run) {
 		withServerOf(t, line, nil, func(t *testing.T, source *embedded.Source) {

@@ -221,6 +221,7 @@ func TestAQuietRepetitionOfAScenarioClearsNoUnwrittenContent(t *testing.T) {
 }
 
 func TestARouteThatIsWrongNowAndThenFailsUnlessTheOldBuildIsToo(t *testing.T) {
+	testenv.Long(t)
 	testenv.Repetitive(t)
 	type row struct {
 		fault fault
@@ -264,6 +265,7 @@ func TestARouteThatIsWrongNowAndThenFailsUnlessTheOldBuildIsToo(t *testing.T) {
 }
 
 func TestACaseThatTheBaselineLacksDoesNotPassByItself(t *testing.T) {
+	testenv.Long(t)
 	testenv.Repetitive(t)
 	broken := func() *faultyBuild { return &faultyBuild{fault: garbage, every: 1} }
 	_, kept := (&faultyBuild{fault: slowPublication, every: 1}).gate(t, readCheck, nil, nil)
@@ -285,6 +287,7 @@ func TestACaseThatTheBaselineLacksDoesNotPassByItself(t *testing.T) {
 }
 
 func TestABaselineRunRepeatsWhatItCouldNotKeep(t *testing.T) {
+	testenv.Long(t)
 	testenv.Repetitive(t)
 	run, kept := (&faultyBuild{fault: slowPublication, every: 1, faultyStarts: 1}).gate(t, readCheck, nil, nil)
 	expectExit(t, run, reports.ExitExpected)

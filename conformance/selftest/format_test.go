@@ -35,6 +35,7 @@ func TestFormatOfJSONDoesNotMatter(t *testing.T) {
 
 // TestAnotherSuccessFailsOnlyItsChecks evaluates a recording again in which successful writes have the data true instead of "ok".
 func TestAnotherSuccessFailsOnlyItsChecks(t *testing.T) {
+	testenv.Long(t)
 	log := new(*recordLine(t, lineWithV3))
 	log.Events = slices.Clone(log.Events)
 	for i, e := range log.Events {

@@ -105,6 +105,7 @@ func TestOldDataPassesOnASlowServerWhoseJobsRunAtOtherTimes(t *testing.T) {
 }
 
 func TestEachDefectOfABackgroundJobFailsABaseline(t *testing.T) {
+	testenv.Long(t)
 	baselines := map[string]*baseline.File{}
 	for _, m := range testenv.Some(t, mutants.OfJobs(), 2) {
 		for _, check := range m.Kills {

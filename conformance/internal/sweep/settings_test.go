@@ -103,6 +103,7 @@ func keepFurther(t *testing.T, line, prefix string, old *baseline.File, change f
 func unchanged(_, body string) string { return body }
 
 func TestFurtherServersEqualTheirBaseline(t *testing.T) {
+	testenv.Long(t)
 	testenv.Repetitive(t)
 	for _, line := range testenv.Some(t, release.Lines(), 1) {
 		g := NewWithT(t)
