@@ -114,7 +114,7 @@ func (t trial) compareWork(d definition) (f Figure, known bool) {
 
 	// These limits are amounts per request.
 	background := workLimits[d.work].background(old, isOfWholeTests)
-	noise := f.Old*(t.workNoiseFactor(d.work, before, after)-1) + background
+	noise := f.Old*(t.workNoiseFactor(d.work, before, after)-1) + background + t.noiseOfBuffers(d.work)
 	allowed := f.Old * t.maxRegression
 
 	// The trimmed slices lack the bursts, so the upper bound must cover the totals.

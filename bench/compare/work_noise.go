@@ -12,6 +12,8 @@ type workLimit struct {
 	perSecond float64
 	// burst is for what happens once in a while. It applies only to totals, because slices with a burst are trimmed.
 	burst float64
+	// ofSentBytes is a multiple of the bytes that the old server sends to clients.
+	ofSentBytes float64
 }
 
 var workLimits = map[result.WorkKind]workLimit{
@@ -23,7 +25,8 @@ var workLimits = map[result.WorkKind]workLimit{
 	// A page counts again after each sync, which several writes can share. Snapshots, checkpoints and compactions are bursts.
 	result.FileBytes: {inSet: 0.5, inPair: 0.5, apart: 1, perSecond: 256 << 10, burst: 64 << 20},
 	// Outside a set, Java's compiler C2 removes other allocations in each process, and at other times.
-	result.AllocatedBytes: {inSet: 0.07, inPair: 0.2, apart: 0.25, perSecond: 128 << 10, burst: 8 << 20},
+	// Jackson keeps one buffer for each thread. A thread whose buffer is too small for a message allocates up to one more copy each time.
+	result.AllocatedBytes: {inSet: 0.07, inPair: 0.2, apart: 0.25, perSecond: 128 << 10, burst: 8 << 20, ofSentBytes: 1},
 	// The pool of connections sends SELECT 1 on each connection that was idle for half a second.
 	result.Statements: {inSet: 0.05, inPair: 0.05, apart: 0.1, perSecond: 10, burst: 200},
 	// Timers scan whole tables.
@@ -37,6 +40,15 @@ func (l workLimit) background(old result.Amount, withBurst bool) float64 {
 		total += l.burst
 	}
 	return l.perRequest + total/float64(old.Requests)
+}
+
+// noiseOfBuffers returns the part of the limit that grows with the size of answers and pushes, per request.
+func (t trial) noiseOfBuffers(k result.WorkKind) float64 {
+	sent, _ := t.amountsOf(result.SentBytes)
+	if len(sent) == 0 {
+		return 0
+	}
+	return workLimits[k].ofSentBytes * sent.sum().PerRequest()
 }
 
 // usualBurst returns by how much a burst can raise the total of an equal server, per request. Two servers can differ by one of the bursts

@@ -138,6 +138,24 @@ func TestWorkOfSeparateTests(t *testing.T) {
 	}
 }
 
+// The first figures are of large-pushes on two equal servers of Nacos 3.2.2.
+func TestTheBuffersOfThreadsMakeNoServerWorse(t *testing.T) {
+	allocating := func(perRequest, sent float64) []*result.Run {
+		turns := turnsDoing(result.SentBytes, steady(sent))
+		turns[len(turns)-1].Work[result.AllocatedBytes] = result.Amount{Total: 240 * perRequest, Requests: 240, Seconds: 25}
+		return turns
+	}
+
+	for _, c := range []struct {
+		allocated, sent float64
+		outcome         compare.Outcome
+	}{{2_777_890, 832_542, compare.Same}, {2_777_890, 1000, compare.Worse}, {3_500_000, 832_542, compare.Worse}} {
+		found := inSet(allocating(2_085_280, c.sent), allocating(c.allocated, c.sent))
+
+		NewWithT(t).Expect(found.Outcome()).To(Equal(c.outcome), "%+v: %q", c, found.Reasons())
+	}
+}
+
 func TestAnEarlierResultWithoutPushes(t *testing.T) {
 	before := withWorkers(1000, 2)
 	before.Total.OK = 30_000
