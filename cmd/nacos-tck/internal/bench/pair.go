@@ -36,7 +36,7 @@ func newPair() *cobra.Command {
 The default scenario is everyday. Without --duration and --turns, the test ends when it has found a difference or ruled out one
 above --max: after 20 seconds to 5 minutes of load. The figures are those of "nacos-tck bench compare", with --a as the old server.
 
-"all" runs a fixed set with every operation, small and large data, and authentication, and searches for leaks, in about 15 minutes.
+"all" runs a fixed set with every operation, small and large data, and authentication, and searches for leaks, in 10 to 20 minutes.
 It gives one verdict, and allows 10%. --rate is then that of the cheapest requests, and --duration that of all scenarios.
 
 Each server is a URL or a list of them, a distribution, an image with its tag, a shell command with {port}, or a release line of
