@@ -58,6 +58,13 @@ func countItems(parts []part) (items int) {
 	return items
 }
 
+func growthOfNew(f figure, parts []part) (sum float64) {
+	for _, p := range parts {
+		sum += p.growth.of(newSide, f)
+	}
+	return sum
+}
+
 // describe returns the leaks of the confirmed figures. Classes with a common cause are one leak, which has the name of the class
 // that has grown by the largest factor: strings and arrays are part of every leak.
 func describe(confirmed []figure, round growth, parts []part) (leaks []compare.Leak) {
@@ -79,7 +86,13 @@ func describe(confirmed []figure, round growth, parts []part) (leaks []compare.L
 			continue
 		}
 
-		leak := newLeak(members[0], round, causes)
+		// The causes can be those of a later class, and explain little of the class that names the leak.
+		name := members[0]
+		if growthOfNew(name, causes) < leastExplained*round.excess(name) {
+			causes = causesOf(name, round, parts)
+		}
+
+		leak := newLeak(name, round, causes)
 		for _, f := range members[1:] {
 			leak.Others = append(leak.Others, string(f))
 		}
@@ -125,12 +138,12 @@ var classOfJDK = regexp.MustCompile(`^java\.|^[a-z]+\[`)
 
 func newLeak(f figure, round growth, causes []part) compare.Leak {
 	var kinds []traffic.Kind
-	var grownOld, grownNew float64
+	var grownOld float64
 	for _, p := range causes {
 		kinds = append(kinds, p.kind)
 		grownOld += p.growth.of(oldSide, f)
-		grownNew += p.growth.of(newSide, f)
 	}
+	grownNew := growthOfNew(f, causes)
 
 	// A server keeps no more than has come with the causes, and no more than was left after its clean-up.
 	excess := round.excess(f)

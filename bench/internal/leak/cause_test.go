@@ -27,3 +27,18 @@ func TestAClassOfTwoLeaksBelongsToTheLeakWithMostObjects(t *testing.T) {
 		And(HaveField("What", set), HaveField("Item", "listened key"), HaveField("New", 1.0), HaveField("Others", ConsistOf(table))),
 	))
 }
+
+func TestALeakHasTheCausesOfTheClassThatNamesIt(t *testing.T) {
+	const pushed = "unacknowledged push of a configuration"
+	amounts := func(services, keys, pushes float64) reading {
+		return reading{"Service": services, "java.util.HashSet": 1e3 + services + keys + 2*pushes, "java.util.HashMap$KeySet": 1e4 + 2*pushes}
+	}
+	healthy := model{holds: func(*model) reading { return amounts(0, 0, 0) }}
+	leaking := model{holds: func(m *model) reading {
+		return amounts(m.count("role", "", forever), m.count("listened key", "gRPC, disconnected", forever), m.count(pushed, "gRPC, expired", forever))
+	}}
+
+	NewWithT(t).Expect(searchModels(t, healthy, leaking).Found).To(ContainElement(And(
+		HaveField("What", "java.util.HashSet"), HaveField("Where", ContainSubstring("listened key")), HaveField("New", BeNumerically("~", 1, 0.2)),
+	)))
+}
