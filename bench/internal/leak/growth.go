@@ -57,7 +57,8 @@ func (g growth) limit(f figure) float64 {
 func (g growth) exceeds(f figure) bool { return g.excess(f) > g.limit(f) && !g.isRenamed(f) }
 
 // mayBeHidden reports whether the old server has shrunk, and the figure would exceed its limit if the new server had freed as much.
-// That matters if the excess is below the limit, or if much of it is hidden: the next round would then seem to grow faster.
+// The shrinking matters if the excess is below the limit, or if much of the excess is hidden:
+// the next round would then seem to grow faster.
 func (g growth) mayBeHidden(f figure) bool {
 	matters := g.excess(f) <= g.limit(f) || -g.of(oldSide, f) > g.limit(f)
 	return matters && g.of(newSide, f)-g.of(oldSide, f) > g.limit(f)

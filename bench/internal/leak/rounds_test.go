@@ -22,7 +22,7 @@ func withLeftovers(server model, amount float64, delay time.Duration) model {
 	}}
 }
 
-// delaysOfCleanUp are those of the old and the new server. The last clean-up falls into the second round.
+// delaysOfCleanUp has pairs of delays, for the old and the new server. With the last pair, the clean-up falls into the second round.
 var delaysOfCleanUp = [][2]time.Duration{
 	{0, 40 * time.Second}, {40 * time.Second, 0}, {time.Minute, time.Minute}, {20 * time.Second, 70 * time.Second},
 	{70 * time.Second, 20 * time.Second}, {3 * time.Minute, 3 * time.Minute},

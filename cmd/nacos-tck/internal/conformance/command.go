@@ -292,7 +292,7 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 	return run.Exit, nil
 }
 
-// record runs the tests, and shows their progress. It keeps only the statements of the header.
+// record runs the tests, and shows their progress. Of o.Header, only the statements are used.
 func record(c *cobra.Command, o conformance.Options, command string) (*reports.Log, error) {
 	statements := o.Header.Statements
 	o.Header = headerOf(o.Source.Target(), command)
