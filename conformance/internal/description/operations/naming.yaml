@@ -154,7 +154,7 @@ operations:
       again: {given: instances, over: http}
       persistent: {with: ephemeral=false healthy=false, over: http}
       beside a persistent instance: {given: persistent, with: port=12}
-      after an update by an operator: {given: updated}
+      after an update by an operator: {given: updated, over: http}
       after a batch: {given: batch}
       with the keys that Nacos reserves: {with: 'metadata={"preserved.heart.beat.interval":"4000","preserved.register.source":"SPRING_CLOUD"}'}
       with a reserved key that is no number: {with: 'metadata={"preserved.heart.beat.interval":"x"}'}

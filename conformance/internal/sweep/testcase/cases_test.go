@@ -1,11 +1,14 @@
 package testcase
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 func TestEachSettingHasARow(t *testing.T) {
@@ -32,14 +35,45 @@ func TestInputsInTheFixedPartOfARouteGetBadValuesToo(t *testing.T) {
 	}
 }
 
-func TestNoCombinationGivesOneAddressTwoOwners(t *testing.T) {
-	l := NewLine("2.5")
-	states := map[string]bool{}
-	for _, c := range l.combinations(l.Cases(l.Steps["register.grpc"])[0]) {
-		states[c.State] = true
+// Each client can register an instance with the same address, and chance decides which of them a read shows.
+func TestNoCaseGivesOneAddressTwoOwners(t *testing.T) {
+	registrations := 0
+	for _, r := range release.Simulated() {
+		for _, c := range casesOfInstances(NewLine(r.Line)) {
+			owners := map[string]string{}
+			for _, s := range c.Requests() {
+				if s.Route.Name != "register" {
+					continue
+				}
+				registrations++
+
+				with := c.ForAllSteps.And(s.With)
+				address := fmt.Sprintf("%q", []string{with["namespace"], with["group"], with["service"], with["cluster"], with["ip"], with["port"]})
+				owner := "HTTP"
+				if s.Route.API == description.GRPC {
+					owner = "the connection " + with["connection"]
+				}
+
+				if first := cmp.Or(owners[address], owner); first != owner {
+					t.Errorf("line %s, %s: expected one owner of an address, found %s and %s", r.Line, c.ID(), first, owner)
+				}
+				owners[address] = owner
+			}
+		}
 	}
 
-	if !states["batch"] || states["updated"] || states["instances"] {
-		t.Errorf("expected only states without an instance of HTTP at the same address, found %v", states)
+	if registrations == 0 {
+		t.Error("expected cases that register an instance, found none")
 	}
+}
+
+// casesOfInstances leaves out the reads about clients, which show each owner of an address.
+func casesOfInstances(l *Line) (all []*Case) {
+	for _, r := range description.Load().Routes {
+		if l.Serves(r) && r.Area.Name == description.NamingArea && r.Given != "clients" {
+			known := l.Cases(r)
+			all = slices.Concat(all, known, l.ExtraCases(known))
+		}
+	}
+	return all
 }

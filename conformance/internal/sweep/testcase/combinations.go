@@ -17,7 +17,7 @@ type factor struct {
 
 // combinations returns cases in which each value of an input meets each value of every other input, and each state.
 func (l *Line) combinations(base *Case) (all []*Case) {
-	factors := l.factorsOf(base)
+	factors := factorsOf(base)
 	sizes := make([]int, len(factors))
 	for i, f := range factors {
 		sizes[i] = len(f.values)
@@ -72,7 +72,7 @@ func (l *Line) vary(c *Case, key, value string) string {
 }
 
 // factorsOf returns the inputs of a route that have several values. A read keeps the names of its item, or it would find nothing.
-func (l *Line) factorsOf(base *Case) (all []factor) {
+func factorsOf(base *Case) (all []factor) {
 	r := base.Route
 	for _, key := range r.Parameters {
 		if r.NameOf(key) != "" && (r.IsWrite() || !r.Area.Parameters[key].Names) {
@@ -83,20 +83,12 @@ func (l *Line) factorsOf(base *Case) (all []factor) {
 	states := factor{values: []string{base.State}}
 	for _, name := range slices.Sorted(maps.Keys(r.Cases)) {
 		s := r.Cases[name]
-		isOfRoute := r.API != description.GRPC || (s.Over == "" && !l.registersOverHTTP(r, s.Given))
+		isOfRoute := r.API != description.GRPC || s.Over == ""
 		if isOfRoute && s.Given != "" && s.With == "" && !slices.Contains(states.values, s.Given) {
 			states.values = append(states.values, s.Given)
 		}
 	}
 	return slices.DeleteFunc(append(all, states), func(f factor) bool { return len(f.values) < 2 })
-}
-
-// registersOverHTTP reports whether a state has the instance that a route registers, from a client of HTTP. A registration over gRPC adds
-// a second instance with that address, and chance decides which of them a read shows.
-func (l *Line) registersOverHTTP(r *description.Route, state string) bool {
-	return r.WritesInstance() && slices.ContainsFunc(l.Parse(r.Area.States[state]), func(s Step) bool {
-		return s.Route != nil && s.Route.Operation == r.Operation && s.Route.API != description.GRPC
-	})
 }
 
 func valuesToCombine(r *description.Route, p *description.Parameter) []string {
