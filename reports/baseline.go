@@ -3,7 +3,6 @@ package reports
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -32,34 +31,8 @@ type Baseline struct {
 	Symptoms map[string][]Symptom `json:"symptoms,omitempty"`
 	// Accepted are the differences that the user intends.
 	Accepted []Acceptance `json:"accepted,omitempty"`
-}
-
-// Acceptance names a difference from the baseline that does not fail a run.
-type Acceptance struct {
-	// Case and Cause are those of the difference.
-	Case   string `json:"case"`
-	Cause  string `json:"cause"`
-	Reason string `json:"reason"`
-	// Value is the value of the difference, and Limit its highest count. An empty field accepts anything.
-	Value string `json:"value,omitempty"`
-	Limit int    `json:"limit,omitempty"`
-	// HasFirstRules is true if the value was found by the rules of release 0.6.0.
-	HasFirstRules bool `json:"firstRules,omitempty"`
-}
-
-func (d Difference) isAcceptedBy(a Acceptance) bool {
-	if a.Case != d.Case || a.Cause != d.Cause {
-		return false
-	}
-	return (a.Value == "" || a.Value == d.Value || a.Value == d.ValueToAccept()) && (a.Limit == 0 || d.Count <= a.Limit)
-}
-
-// ValueToAccept returns the value for an expectations file. It has the new name of a property, so that it does not accept a loss.
-func (d Difference) ValueToAccept() string {
-	if d.RenamedTo == "" {
-		return d.Value
-	}
-	return d.Value + "; renamed to " + d.RenamedTo
+	// AcceptedElsewhere has the cases of Accepted for which the baseline has neither answers nor a verdict.
+	AcceptedElsewhere []string `json:"acceptedElsewhere,omitempty"`
 }
 
 // BaselineComparison compares one check with the baseline.
@@ -198,10 +171,11 @@ func (r *Run) compareWith(b *Baseline, expectations []Expectation, confirmation 
 		c.failForDifferences()
 	}
 
-	// In a narrowed run, an acceptance can be for a check that has not run.
-	unused := slices.DeleteFunc(slices.Clone(b.Accepted), func(a Acceptance) bool { return used[a] || b.Run.IsNarrowed })
+	unused := filter(b.Accepted, func(a Acceptance) bool { return !used[a] })
+	r.UntestedAcceptances = r.untested(b, unused)
+
 	markBlocked(r.Checks) // the statements count the findings
-	r.Statements = slices.Concat(r.Statements, r.baselineStatements(b), b.withoutSymptoms(), b.withoutValues(), unusedStatement(unused))
+	r.Statements = slices.Concat(r.Statements, r.baselineStatements(b), b.withoutSymptoms(), b.withoutValues(), r.unusedStatement(unused))
 }
 
 // differenceOfVerdict returns the changes of a verdict that are no failures by themselves.
@@ -354,34 +328,4 @@ func (r *Run) baselineStatements(b *Baseline) []Statement {
 		text += " The baseline is from nacos-tck " + version + ": to compare everything, test the last good build again with --out."
 	}
 	return append(all, Statement{Topic: "not-compared", Kind: StatementSummary, Text: text, Details: checks})
-}
-
-// withoutValues returns the warning about accepted changes that lack their values, or none.
-func (b *Baseline) withoutValues() []Statement {
-	broad := slices.DeleteFunc(slices.Clone(b.Accepted), func(a Acceptance) bool { return a.Value != "" })
-	if len(broad) == 0 {
-		return nil
-	}
-
-	text := fmt.Sprintf("The accepted changes allow any value for %s, also a wrong one. To renew them with the values of this build, repeat the run: "+
-		"nacos-tck conformance --baseline DIRECTORY --expectations FILE --write-expectations FILE", number(len(broad), "case"))
-	return []Statement{{Topic: TopicBroadExcuses, Kind: StatementWarning, Text: text}}
-}
-
-func unusedStatement(unused []Acceptance) []Statement {
-	if len(unused) == 0 {
-		return nil
-	}
-
-	// An entry of the file has an acceptance for each of its cases.
-	entries := groupBy(unused, func(a Acceptance) [3]string { return [3]string{a.Cause, a.Value, a.Reason} })
-	s := Statement{
-		Topic: "unused-acceptances", Kind: StatementWarning,
-		Text: fmt.Sprintf("The expectations file has %s with %s that the run does not have. Remove those cases, because they could hide a later change.",
-			number(len(entries), "accepted change"), number(len(unused), "case")),
-	}
-	for _, a := range unused {
-		s.Details = append(s.Details, strings.TrimSuffix(a.Case+": "+a.Cause+": "+a.Value, ": "))
-	}
-	return []Statement{s}
 }

@@ -105,6 +105,7 @@ func (c CheckResult) followsWrite(d *checkDifference) bool {
 }
 
 // failsBecauseOf returns a function that reports whether the evidence of a failed check has one of the new answers of an entry.
+// An entry explains no check with a worse impact, because the check would lose its heading.
 func (c CheckResult) failsBecauseOf() func(entry) bool {
 	var exchanges []exchange
 	for _, e := range c.Evidence {
@@ -115,7 +116,7 @@ func (c CheckResult) failsBecauseOf() func(entry) bool {
 	}
 
 	return func(e entry) bool {
-		return e.Fails() && failed(c.Verdict) && slices.ContainsFunc(e.Differences, func(d *checkDifference) bool {
+		return e.Fails() && failed(c.Verdict) && e.impact <= c.impact() && slices.ContainsFunc(e.Differences, func(d *checkDifference) bool {
 			hasMet := func(x exchange) bool { return c.hasMet(d.Difference, x) }
 			return c.followsWrite(d) || c.isEffectOf(d.Difference) || slices.ContainsFunc(exchanges, hasMet)
 		})
@@ -134,7 +135,7 @@ func (c CheckResult) hasMet(d Difference, x exchange) bool {
 	case a.isAboutData() && a.Part == PartProperty && !a.isOfWholeBody():
 		return (isDirect || a.AgedItem != "") && mentions(c.Reason, a.Property)
 	case a.isAboutData():
-		return isDirect
+		return isDirect && a.Part != PartOrder // the checks accept lists in any order
 	case a.After.Class == AnswerSuccess && a.IsOfCaller: // the evidence must be the request that should have been forbidden, and no set-up
 		return c.Area == authArea && len(c.Evidence) == 1 && c.impact() != newError && c.impact() != accessRefused
 	case a.After.Class == AnswerSuccess:

@@ -80,7 +80,7 @@ func (c *console) entry(e entry) {
 
 	most := mostAlso
 	if c.Verbose {
-		most = len(e.claims)
+		most = len(e.Differences)
 	}
 	for _, sentence := range e.Also(most) {
 		c.out.WriteString(margin)

@@ -1,6 +1,8 @@
 package reports
 
 import (
+	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -15,6 +17,7 @@ func explain(all []*checkDifference) {
 	explainByWrites(unexplained(all))
 	explainByReads(unexplained(all))
 	explainByFreshData(unexplained(all))
+	explainErrorCounts(all)
 }
 
 // unexplained returns the changed answers that follow no other difference so far.
@@ -56,9 +59,11 @@ func (d Difference) explainsInAnswer(other Difference) bool {
 		return strings.HasPrefix(b.Path, a.Path+"[")
 	}
 
-	// Other entries explain the totals, and another body explains its checksum.
-	return a.isOfItems() && b.form() == otherValue && !strings.Contains(b.Path, "[")
+	return a.isOfItems() && b.form() == otherValue && !strings.Contains(b.Path, "[") && totalOrChecksum.MatchString(b.Property)
 }
+
+// totalOrChecksum matches the names of the properties that a server computes from the entries or the body of an answer.
+var totalOrChecksum = regexp.MustCompile(`(?i)count$|total|pagesAvailable|md5|checksum`)
 
 // markRenamed finds the lost properties whose values the same objects now have under other names. The pair must be the only possible pair.
 func markRenamed(differences []Difference) {
@@ -70,12 +75,12 @@ func markRenamed(differences []Difference) {
 	}
 
 	type place struct {
-		answer        [4]string
-		object, value string
+		answer                  [4]string
+		object, value, checksum string
 	}
 	placeOf := func(d *Difference) place {
 		a := d.Answer
-		return place{d.answerID(), strings.TrimSuffix(a.Path, a.Property), a.Before.Value + a.After.Value}
+		return place{d.answerID(), strings.TrimSuffix(a.Path, a.Property), a.Before.Value + a.After.Value, a.Checksum}
 	}
 
 	for _, pair := range groupBy(candidates, placeOf) {
@@ -175,14 +180,28 @@ func explainByReads(all []*checkDifference) {
 	}
 }
 
-// explainByFreshData finds the changes of old data that do not need its age.
+// explainByFreshData finds the changes of old data that the same operation shows for fresh data too.
 func explainByFreshData(all []*checkDifference) {
-	for _, alike := range groupBy(all, func(d *checkDifference) sighting { return d.sightingAt(d.Cause) }) {
+	for _, alike := range groupBy(all, func(d *checkDifference) sighting { return d.sightingAt(d.Answer.Operation) }) {
 		fresh := slices.IndexFunc(alike, func(d *checkDifference) bool { return d.Answer.AgedItem == "" })
 		for _, d := range alike {
 			if fresh >= 0 && d.Answer.AgedItem != "" {
 				d.leader = alike[fresh]
 			}
+		}
+	}
+}
+
+// explainErrorCounts gives a new server error of a route the count of that status, because the set-up of other cases meets the error too.
+func explainErrorCounts(all []*checkDifference) {
+	for _, counted := range filter(all, func(d *checkDifference) bool { return d.Count > 0 }) {
+		at := slices.IndexFunc(all, func(d *checkDifference) bool {
+			a := d.answer()
+			hasStatus := a.Part == PartStatus && counted.Value == fmt.Sprint("status ", a.After.Status)
+			return hasStatus && a.Route == counted.Route && d.word() == counted.word()
+		})
+		if at >= 0 {
+			counted.leader = all[at]
 		}
 	}
 }

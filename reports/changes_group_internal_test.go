@@ -40,9 +40,16 @@ func given(write string, d Difference) Difference {
 	return d
 }
 
+func aged(d Difference) Difference {
+	d.Case = "edited"
+	d.Answer.AgedItem = "edited"
+	d.Answer.IsOrdinary = false
+	return d
+}
+
 func sentencesOf(log *Log) (all []string) {
 	for _, e := range Assemble(log).changes() {
-		all = append(all, strings.Join(append([]string{e.Title}, e.Also(len(e.claims))...), " + "))
+		all = append(all, strings.Join(append([]string{e.Title}, e.Also(len(e.Differences))...), " + "))
 	}
 	return all
 }
@@ -85,6 +92,26 @@ func TestOneCauseIsOneEntry(t *testing.T) {
 			[]Difference{changed("Get", "Get", "a", "1", ""), changed("Get", "Get", "b", "", "1")},
 			[]string{"Get has renamed a to b"},
 		},
+		"a list with its total and another value": {
+			[]Difference{changed("List", "List", "[e]", "0", "1"), changed("List", "List", "totalCount", "0", "1"), changed("List", "List", "a", "1", "2")},
+			[]string{"List lists additional entries + List returns another value of a"},
+		},
+		"old data on the same route": {
+			[]Difference{changed("Get", "Get", "a", "1", "2"), aged(changed("Get", "Get", "a", "7", "8"))},
+			[]string{"Get returns another value of a"},
+		},
+		"old data on another route": {
+			[]Difference{changed("Get", "Get", "a", "1", "2"), aged(changed("List", "List", "a", "7", "1"))},
+			[]string{"Get returns another value of a; also List"},
+		},
+		"a new server error that is counted too": {
+			[]Difference{
+				newStatus("a", errorSide(404, AnswerNotFound, ""), errorSide(500, AnswerServerError, "")),
+				{Case: "GET /a", Route: "GET /a", Kind: ChangedBehaviour, Cause: "GET /a fails some requests", Detail: "3 errors", Value: "status 500", Count: 3},
+				{Case: "GET /b", Route: "GET /b", Kind: ChangedBehaviour, Cause: "GET /b fails some requests", Value: "status 500", Count: 3},
+			},
+			[]string{"GET /a answers 500 instead of 404 in some cases + GET /a fails some requests: 3 errors", "GET /b fails some requests"},
+		},
 		"a new property with another value": {
 			[]Difference{changed("Get", "Get", "a", "1", ""), changed("Get", "Get", "b", "", "2")},
 			[]string{"Get no longer returns a", "Get now also returns b"},
@@ -92,6 +119,33 @@ func TestOneCauseIsOneEntry(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			NewWithT(t).Expect(sentencesOf(gateLog(row.differences...))).To(ConsistOf(row.entries))
+		})
+	}
+}
+
+func TestAnEntryHidesNoFailedCheck(t *testing.T) {
+	for name, row := range map[string]struct {
+		part    AnswerPart
+		kind    DeviationKind
+		entries int
+	}{
+		"a lost entry explains a missing entry":   {PartEntries, MissingEntry, 1},
+		"a lost entry explains no open access":    {PartEntries, Accepted, 2},
+		"another order explains no missing entry": {PartOrder, MissingEntry, 2},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := changed("List", "List", "[e]", "1", "0")
+			d.Answer.Part = row.part
+			log := gateLog(d)
+			addFailure(log, "scenario", exchange{Type: "List"})
+			log.Plan.Checks[1].Area = authArea
+			log.Results[1].Deviation = &Deviation{Kind: row.kind, Text: "scenario"}
+
+			g := NewWithT(t)
+			entries := Assemble(log).changes()
+			g.Expect(entries).To(HaveLen(row.entries))
+			g.Expect(sentencesOf(log)).To(ContainElement(ContainSubstring("scenario")))
+			g.Expect(strings.Contains(entries[0].AlsoAccepted(), "1 known failure")).To(Equal(row.entries == 1))
 		})
 	}
 }

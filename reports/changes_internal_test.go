@@ -114,7 +114,7 @@ func TestEachReportHasEveryFailingChangeAsText(t *testing.T) {
 	for name, write := range map[string]func(io.Writer, *Run) error{
 		"console": func(w io.Writer, r *Run) error { return WriteConsole(w, r, ConsoleOptions{}) },
 		"verbose": func(w io.Writer, r *Run) error { return WriteConsole(w, r, ConsoleOptions{Verbose: true}) },
-		"summary": WriteMarkdown, "annotations": WriteAnnotations, "page": WriteHTML,
+		"summary": WriteMarkdown, "annotations": WriteAnnotations, "page": WriteHTML, "junit": WriteJUnit,
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -122,8 +122,9 @@ func TestEachReportHasEveryFailingChangeAsText(t *testing.T) {
 			g.Expect(write(&b, run)).To(Succeed())
 
 			rest := b.String()
-			g.Expect(rest).To(ContainSubstring("--write-expectations known.yaml"))
-			g.Expect(name == "page" || !strings.Contains(rest, "PASSED\n")).To(BeTrue(), "a line of the server")
+			g.Expect(name == "junit" || strings.Contains(rest, "--write-expectations known.yaml")).To(BeTrue(), "how to accept a change")
+			isMarkup := name == "page" || name == "junit"
+			g.Expect(isMarkup || !strings.Contains(rest, "PASSED\n")).To(BeTrue(), "a line of the server")
 			g.Expect(name != "summary" || len(rest) <= mostMarkdown).To(BeTrue(), "%d bytes", len(rest))
 			for i := range count {
 				_, rest, _ = strings.Cut(rest, fmt.Sprintf("p%03d", i))

@@ -145,18 +145,22 @@ func (e entry) Accept(r *Run) string {
 	return plaintext.Line(r.Command + " --select " + strings.Join(e.checkIDs(), ",") + " " + r.acceptFlag())
 }
 
-// AlsoAccepted returns a warning about the other entries that the command of Accept writes, or "".
+// AlsoAccepted returns a warning about the other entries and the known failures that the command of Accept writes, or "".
 func (e entry) AlsoAccepted() string {
 	const mostNumbers = 10
-	if len(e.sharesChecksWith) == 0 {
-		return ""
-	}
-
-	var numbers []string
+	var numbers, warnings []string
 	for _, n := range e.sharesChecksWith {
 		numbers = append(numbers, strconv.Itoa(n))
 	}
-	return "That also accepts cases of other changes (" + plaintext.List(numbers, ", ", mostNumbers) + "): delete those from the file."
+
+	if len(numbers) > 0 {
+		list := plaintext.List(numbers, ", ", mostNumbers)
+		warnings = append(warnings, "That also accepts cases of other changes ("+list+"): delete those from the file.")
+	}
+	if count := len(e.explainedChecks()); count > 0 {
+		warnings = append(warnings, "The command writes "+number(count, "known failure")+" too: read why each of those checks fails.")
+	}
+	return strings.Join(warnings, " ")
 }
 
 func (r *Run) acceptFlag() string {

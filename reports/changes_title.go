@@ -252,10 +252,25 @@ func (e entry) Also(most int) (sentences []string) {
 	for _, c := range e.claims[min(1, len(e.claims)):] {
 		sentences = append(sentences, c.String())
 	}
+	for _, d := range filter(e.Differences, func(d *checkDifference) bool { return d.leader != nil && d.Count > 0 }) {
+		sentences = append(sentences, d.Cause+": "+d.Detail)
+	}
 	if len(sentences) > most+1 {
-		return append(sentences[:most], fmt.Sprintf("%d more, which %s lists", len(sentences)-most, HTMLFile))
+		sentences = append(sentences[:most], fmt.Sprintf("%d more, which %s lists", len(sentences)-most, HTMLFile))
+	}
+
+	if ids := e.explainedChecks(); len(ids) > 0 {
+		sentences = append(sentences, "This probably makes "+number(len(ids), "check")+" fail: "+someOf(ids, mostInTitle))
 	}
 	return sentences
+}
+
+// explainedChecks returns the ids of the failed checks that belong to an entry for changed answers.
+func (e entry) explainedChecks() []string {
+	if len(e.Differences) == 0 {
+		return nil
+	}
+	return idsOf(e.Checks)
 }
 
 // mostAlso is the argument of Also for a short report.

@@ -18,6 +18,7 @@ import (
 func WriteJUnit(w io.Writer, run *Run) error {
 	suites := junit.Testsuites{Name: run.Tool.Name}
 	times := caseTimes(run)
+	changes := changesByCheck(run)
 	total := 0
 	for id, area := range areasOf(run) {
 		suite := junit.Testsuite{ID: id, Name: plaintext.Line(area)}
@@ -35,6 +36,9 @@ func WriteJUnit(w io.Writer, run *Run) error {
 					blocked++
 				}
 				tc := testcase(run, c)
+				if tc.Failure != nil {
+					tc.Failure.Data = changes[c.ID] + tc.Failure.Data
+				}
 				tc.Time = junitTime(times[i])
 				suite.AddTestcase(tc)
 				length += times[i]
@@ -52,6 +56,22 @@ func WriteJUnit(w io.Writer, run *Run) error {
 	suites.Time = junitTime(total)
 	suites.Skipped = 0 // omitted: the schema of Jenkins allows it only in single suites
 	return suites.WriteXML(w)
+}
+
+// changesByCheck returns the lines of the failing entries that each check shows.
+func changesByCheck(run *Run) map[string]string {
+	texts := map[string]string{}
+	for _, e := range filter(run.changes(), entry.Fails) {
+		text := fmt.Sprintf("change %d: %s\n", e.Number, plaintext.Line(e.Title))
+		for _, sentence := range e.Also(mostAlso) {
+			text += "and: " + plaintext.Line(sentence) + "\n"
+		}
+
+		for _, id := range e.checkIDs() {
+			texts[id] += text
+		}
+	}
+	return texts
 }
 
 // areasOf lists the areas in the order of the checks.

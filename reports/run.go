@@ -55,6 +55,8 @@ type Run struct {
 	Canaries []Canary `json:"canaries"`
 	// Unmatched are the patterns of expectations that match no check.
 	Unmatched []string `json:"unmatchedExpectations"`
+	// UntestedAcceptances match no difference, but the run may not have compared their cases.
+	UntestedAcceptances []Acceptance `json:"untestedAcceptances,omitempty"`
 	// WorstLateness is how late the test machine ran nacos-tck at worst.
 	WorstLateness float64 `json:"worstLateness"`
 	// Cleanup is absent if the run has left nothing on the server.

@@ -154,6 +154,13 @@ func TestAChangeIsAcceptedCaseByCase(t *testing.T) {
 	same, _ := changed.test(t, next, check)
 	g.Expect(same.Exit).To(BeZero())
 	g.Expect(same.Statements).To(ContainElement(HaveField("Topic", "unused-acceptances")))
+	g.Expect(fixtures.ExpectationsFrom(same, known).Accepted).To(BeEmpty())
+
+	// A baseline of another check shows nothing about the accepted cases.
+	const otherCheck = "naming.sweep.get-instance.v1"
+	_, small := build{}.test(t, nil, otherCheck)
+	other, _ := changed.test(t, small, otherCheck)
+	g.Expect(fixtures.ExpectationsFrom(other, known).Accepted).To(Equal(known.Accepted))
 
 	repaired, _ := build{}.test(t, next, check)
 	g.Expect(repaired.Exit).To(BeZero())

@@ -95,8 +95,10 @@ func distributionsIn(folder string) (names []string, err error) {
 			return nil, err
 		}
 
-		isArchive := slices.Contains([]string{".zip", ".gz", ".tgz"}, filepath.Ext(e.Name()))
-		if strings.HasPrefix(e.Name(), "nacos") && (isArchive || info.IsDir()) {
+		name := strings.ToLower(e.Name())
+		isArchive := slices.Contains([]string{".zip", ".gz", ".tgz"}, filepath.Ext(name))
+		isUnpacked := info.IsDir() && (strings.HasPrefix(name, "nacos") || hasServer(filepath.Join(folder, e.Name())))
+		if isArchive || isUnpacked {
 			names = append(names, e.Name())
 		}
 	}
@@ -104,6 +106,13 @@ func distributionsIn(folder string) (names []string, err error) {
 		return nil, fmt.Errorf("expected nacos-server-2.5.1.zip or the like in %s, found none", folder)
 	}
 	return names, nil
+}
+
+func hasServer(folder string) bool {
+	return slices.ContainsFunc([]string{"target", "nacos/target"}, func(dir string) bool {
+		_, err := os.Stat(filepath.Join(folder, dir, "nacos-server.jar"))
+		return err == nil
+	})
 }
 
 // createNew refuses a folder with files, because an earlier report must not count as a result of this commit.

@@ -6,8 +6,10 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 )
 
 // program stands in for nacos-tck. The build "flaky" fails against a stored baseline, and "silent" writes no report.
@@ -53,5 +55,19 @@ func TestAFolderWithoutDistributionsDoesNotPass(t *testing.T) {
 	code := run(t.Context(), []string{"-dists", t.TempDir()}, &out)
 	if code == 0 || !strings.Contains(out.String(), "found none") {
 		t.Errorf("expected an error, found %d and %q", code, &out)
+	}
+}
+
+func TestADistributionCanHaveAnyName(t *testing.T) {
+	folder := t.TempDir()
+	files := fstest.MapFS{"Fork.TAR.GZ": {}, "main.zip": {}, "notes/a.txt": {}, "README": {}, "unpacked/nacos/target/nacos-server.jar": {}}
+	if err := os.CopyFS(folder, files); err != nil {
+		t.Fatal(err)
+	}
+
+	expected := []string{"Fork.TAR.GZ", "main.zip", "unpacked"}
+	names, err := distributionsIn(folder)
+	if err != nil || !slices.Equal(names, expected) {
+		t.Errorf("expected %v, found %v and %v", expected, names, err)
 	}
 }

@@ -108,6 +108,7 @@ func (res *Results) differences(c *testcase.Case, earlier []reports.Difference) 
 		last := s.proof[len(s.proof)-1]
 		d := differenceOf(c, change)
 		d.Kind = s.kind
+		d.Answer.Checksum = baseline.ChecksumOf(s.changes)
 		d.Answer.IsUnchanged = d.IsEffect && last.isUnchangedAt(change)
 		d.Answer.IsAsNacos = d.IsEffect && res.hasItemAsNacos(c, change)
 		d.Value = res.oracle.Baseline.Value(s.changes, WholeAnswers(s.proof))

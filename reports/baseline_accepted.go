@@ -1,0 +1,88 @@
+package reports
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Acceptance names a difference from the baseline that does not fail a run.
+type Acceptance struct {
+	// Case and Cause are those of the difference.
+	Case   string `json:"case"`
+	Cause  string `json:"cause"`
+	Reason string `json:"reason"`
+	// Value is the value of the difference, and Limit its highest count. An empty field accepts anything.
+	Value string `json:"value,omitempty"`
+	Limit int    `json:"limit,omitempty"`
+	// HasFirstRules is true if the value was found by the rules of release 0.6.0.
+	HasFirstRules bool `json:"firstRules,omitempty"`
+}
+
+func (d Difference) isAcceptedBy(a Acceptance) bool {
+	if a.Case != d.Case || a.Cause != d.Cause {
+		return false
+	}
+	return (a.Value == "" || a.Value == d.Value || a.Value == d.ValueToAccept()) && (a.Limit == 0 || d.Count <= a.Limit)
+}
+
+// ValueToAccept returns the value for an expectations file. It has the new name of a property, so that it does not accept a loss.
+func (d Difference) ValueToAccept() string {
+	if d.RenamedTo == "" {
+		return d.Value
+	}
+	return d.Value + "; renamed to " + d.RenamedTo
+}
+
+// withoutValues returns the warning about accepted changes that lack their values, or none.
+func (b *Baseline) withoutValues() []Statement {
+	broad := slices.DeleteFunc(slices.Clone(b.Accepted), func(a Acceptance) bool { return a.Value != "" })
+	if len(broad) == 0 {
+		return nil
+	}
+
+	text := fmt.Sprintf("The accepted changes allow any value for %s, also a wrong one. To renew them with the values of this build, repeat the run: "+
+		"nacos-tck conformance --baseline DIRECTORY --expectations FILE --write-expectations FILE", number(len(broad), "case"))
+	return []Statement{{Topic: TopicBroadExcuses, Kind: StatementWarning, Text: text}}
+}
+
+// untested returns the acceptances whose cases the run may not have compared.
+func (r *Run) untested(b *Baseline, all []Acceptance) []Acceptance {
+	isOpen := func(c CheckResult) bool {
+		hasResult := c.Verdict == Pass || c.Verdict == Fail || c.Code == AnswersKept
+		return (b.Verdicts[c.ID] != "" && !hasResult) || (c.Baseline != nil && c.Baseline.Undecided > 0)
+	}
+
+	// A report does not name the cases of a check, so any case may belong to an open check.
+	if b.Run.IsNarrowed || r.Stop != nil || slices.ContainsFunc(r.Checks, isOpen) {
+		return all
+	}
+	return filter(all, func(a Acceptance) bool { return slices.Contains(b.AcceptedElsewhere, a.Case) })
+}
+
+// unusedStatement returns the warning about the acceptances that match no difference, or none.
+func (r *Run) unusedStatement(unused []Acceptance) []Statement {
+	if len(unused) == 0 || r.Baseline.IsNarrowed {
+		return nil
+	}
+
+	// An entry of the file has an acceptance for each of its cases.
+	entries := groupBy(unused, func(a Acceptance) [3]string { return [3]string{a.Cause, a.Value, a.Reason} })
+	s := Statement{
+		Topic: "unused-acceptances", Kind: StatementWarning,
+		Text: fmt.Sprintf("The expectations file has %s with %s that the run does not have. Remove those cases, because they could hide a later change.",
+			number(len(entries), "accepted change"), number(len(unused), "case")),
+	}
+	if count := len(r.UntestedAcceptances); count > 0 {
+		s.Text += " But another run may need " + number(count, "case") + " with a question mark, which --write-expectations keeps."
+	}
+
+	for _, a := range unused {
+		detail := strings.TrimSuffix(a.Case+": "+a.Cause+": "+a.Value, ": ")
+		if slices.Contains(r.UntestedAcceptances, a) {
+			detail = "? " + detail
+		}
+		s.Details = append(s.Details, detail)
+	}
+	return []Statement{s}
+}
