@@ -175,7 +175,7 @@ func (r *Run) compareWith(b *Baseline, expectations []Expectation, confirmation 
 	r.UntestedAcceptances = r.untested(b, unused)
 
 	markBlocked(r.Checks) // the statements count the findings
-	r.Statements = slices.Concat(r.Statements, r.baselineStatements(b), b.withoutSymptoms(), b.withoutValues(), r.unusedStatement(unused))
+	r.Statements = slices.Concat(r.Statements, r.baselineStatements(b), b.withoutSymptoms(), b.withoutValues(), r.unusedStatements(unused))
 }
 
 // differenceOfVerdict returns the changes of a verdict that are no failures by themselves.

@@ -60,29 +60,33 @@ func (r *Run) untested(b *Baseline, all []Acceptance) []Acceptance {
 	return filter(all, func(a Acceptance) bool { return slices.Contains(b.AcceptedElsewhere, a.Case) })
 }
 
-// unusedStatement returns the warning about the acceptances that match no difference, or none.
-func (r *Run) unusedStatement(unused []Acceptance) []Statement {
-	if len(unused) == 0 || r.Baseline.IsNarrowed {
+// unusedStatements returns the warnings about the acceptances that match no difference.
+func (r *Run) unusedStatements(unused []Acceptance) (all []Statement) {
+	if r.Baseline.IsNarrowed {
 		return nil
 	}
 
+	isTested := func(a Acceptance) bool { return !slices.Contains(r.UntestedAcceptances, a) }
+	for _, alike := range groupBy(unused, isTested) {
+		advice := "Remove those cases, because they could hide a later change."
+		if !isTested(alike[0]) {
+			advice = "The run may not have compared those cases: remove them only if no other run needs them."
+		}
+		all = append(all, unusedStatement(alike, advice))
+	}
+	return all
+}
+
+func unusedStatement(unused []Acceptance, advice string) Statement {
 	// An entry of the file has an acceptance for each of its cases.
 	entries := groupBy(unused, func(a Acceptance) [3]string { return [3]string{a.Cause, a.Value, a.Reason} })
 	s := Statement{
 		Topic: "unused-acceptances", Kind: StatementWarning,
-		Text: fmt.Sprintf("The expectations file has %s with %s that the run does not have. Remove those cases, because they could hide a later change.",
-			number(len(entries), "accepted change"), number(len(unused), "case")),
+		Text: fmt.Sprintf("The expectations file has %s with %s that the run does not have. %s",
+			number(len(entries), "accepted change"), number(len(unused), "case"), advice),
 	}
-	if count := len(r.UntestedAcceptances); count > 0 {
-		s.Text += " But another run may need " + number(count, "case") + " with a question mark, which --write-expectations keeps."
-	}
-
 	for _, a := range unused {
-		detail := strings.TrimSuffix(a.Case+": "+a.Cause+": "+a.Value, ": ")
-		if slices.Contains(r.UntestedAcceptances, a) {
-			detail = "? " + detail
-		}
-		s.Details = append(s.Details, detail)
+		s.Details = append(s.Details, strings.TrimSuffix(a.Case+": "+a.Cause+": "+a.Value, ": "))
 	}
-	return []Statement{s}
+	return s
 }
