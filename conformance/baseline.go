@@ -195,17 +195,6 @@ func (b *Baseline) record(o Options) *reports.Baseline {
 			Target: f.Target, Start: f.Start, Cases: len(f.Cases), ToolVersion: f.Tool.Version, Expectations: o.AcceptedFile, IsNarrowed: isNarrowed,
 			HasFirstRules: f.HasFirstRules(o.Accepted),
 		},
-		Verdicts: f.Verdicts, Symptoms: f.Symptoms, Accepted: o.Accepted, AcceptedElsewhere: b.lackedCases(o.Accepted),
+		Verdicts: f.Verdicts, Symptoms: f.Symptoms, Accepted: o.Accepted,
 	}
-}
-
-// lackedCases returns the cases of acceptances for which the baseline has neither answers nor a verdict.
-func (b *Baseline) lackedCases(accepted []reports.Acceptance) (cases []string) {
-	for _, a := range accepted {
-		_, hasAnswers := b.file.Cases[a.Case]
-		if !hasAnswers && b.file.Verdicts[a.Case] == "" {
-			cases = append(cases, a.Case)
-		}
-	}
-	return cases
 }

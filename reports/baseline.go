@@ -31,8 +31,6 @@ type Baseline struct {
 	Symptoms map[string][]Symptom `json:"symptoms,omitempty"`
 	// Accepted are the differences that the user intends.
 	Accepted []Acceptance `json:"accepted,omitempty"`
-	// AcceptedElsewhere has the cases of Accepted for which the baseline has neither answers nor a verdict.
-	AcceptedElsewhere []string `json:"acceptedElsewhere,omitempty"`
 }
 
 // BaselineComparison compares one check with the baseline.
@@ -41,6 +39,8 @@ type BaselineComparison struct {
 	Compared      int `json:"compared,omitempty"`
 	Undecided     int `json:"undecided,omitempty"`
 	NotInBaseline int `json:"notInBaseline,omitempty"`
+	// AcceptedCases has the compared cases for which the user has accepted a change.
+	AcceptedCases []string `json:"acceptedCases,omitempty"`
 	// Lacking counts the cases among NotInBaseline that the run of the baseline should have kept.
 	Lacking int `json:"lacking,omitempty"`
 	// NotKept counts the cases that a new baseline lacks, because the server was too slow. A run without a baseline can have it too.
@@ -157,7 +157,6 @@ func (r *Run) compareWith(b *Baseline, expectations []Expectation, confirmation 
 			continue
 		}
 
-		markRenamed(c.Baseline.Differences)
 		for j := range c.Baseline.Differences {
 			d := &c.Baseline.Differences[j]
 			at := slices.IndexFunc(b.Accepted, d.isAcceptedBy)

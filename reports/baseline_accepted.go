@@ -46,33 +46,44 @@ func (b *Baseline) withoutValues() []Statement {
 	return []Statement{{Topic: TopicBroadExcuses, Kind: StatementWarning, Text: text}}
 }
 
-// untested returns the acceptances whose cases the run may not have compared.
+// untested returns the acceptances whose cases the run may not have compared. No run shows that intermittent errors are gone.
 func (r *Run) untested(b *Baseline, all []Acceptance) []Acceptance {
-	isOpen := func(c CheckResult) bool {
-		hasResult := c.Verdict == Pass || c.Verdict == Fail || c.Code == AnswersKept
-		return (b.Verdicts[c.ID] != "" && !hasResult) || (c.Baseline != nil && c.Baseline.Undecided > 0)
+	isCompared := map[string]bool{}
+	hasOtherValue := map[[2]string]bool{}
+	for _, c := range r.Checks {
+		isCompared[c.ID] = b.Verdicts[c.ID] != "" && (c.Verdict == Pass || c.Verdict == Fail)
+		if c.Baseline == nil {
+			continue
+		}
+
+		for _, id := range c.Baseline.AcceptedCases {
+			isCompared[id] = true
+		}
+		for _, d := range c.Baseline.Differences {
+			hasOtherValue[[2]string{d.Case, d.Cause}] = true
+		}
 	}
 
-	// A report does not name the cases of a check, so any case may belong to an open check.
-	if b.Run.IsNarrowed || r.Stop != nil || slices.ContainsFunc(r.Checks, isOpen) {
-		return all
+	for _, s := range r.Suspects {
+		if s.Decision == DecisionNotRepeated {
+			isCompared[s.Case] = false
+		}
 	}
-	return filter(all, func(a Acceptance) bool { return slices.Contains(b.AcceptedElsewhere, a.Case) })
+	return filter(all, func(a Acceptance) bool { return !isCompared[a.Case] && !hasOtherValue[[2]string{a.Case, a.Cause}] })
 }
 
 // unusedStatements returns the warnings about the acceptances that match no difference.
 func (r *Run) unusedStatements(unused []Acceptance) (all []Statement) {
-	if r.Baseline.IsNarrowed {
-		return nil
+	const risk = ", because they could hide a later change."
+
+	tested := filter(unused, func(a Acceptance) bool { return !slices.Contains(r.UntestedAcceptances, a) })
+	if len(tested) > 0 {
+		all = append(all, unusedStatement(tested, "Remove those cases"+risk))
 	}
 
-	isTested := func(a Acceptance) bool { return !slices.Contains(r.UntestedAcceptances, a) }
-	for _, alike := range groupBy(unused, isTested) {
-		advice := "Remove those cases, because they could hide a later change."
-		if !isTested(alike[0]) {
-			advice = "The run may not have compared those cases: remove them only if no other run needs them."
-		}
-		all = append(all, unusedStatement(alike, advice))
+	// The user of a narrowed run knows that it leaves cases out.
+	if len(r.UntestedAcceptances) > 0 && !r.Baseline.IsNarrowed {
+		all = append(all, unusedStatement(r.UntestedAcceptances, "The run may not have compared those cases. Remove them unless another run needs them"+risk))
 	}
 	return all
 }

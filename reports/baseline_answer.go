@@ -20,9 +20,6 @@ type AnswerChange struct {
 	// Before is the side of the baseline, and After the side of this run.
 	Before AnswerSide `json:"before"`
 	After  AnswerSide `json:"after"`
-	// Checksum covers each object of the case that has lost or gained the property, with its value. A renamed property has the
-	// checksum of its new name. Other changes, and reports up to release 0.7.0, lack it.
-	Checksum string `json:"checksum,omitempty"`
 	// IsWrite is true for the answer to a write.
 	IsWrite bool `json:"write,omitempty"`
 	// IsBlocked is true if one of the runs could not create the data of the case.

@@ -65,32 +65,6 @@ func (d Difference) explainsInAnswer(other Difference) bool {
 // totalOrChecksum matches the names of the properties that a server computes from the entries or the body of an answer.
 var totalOrChecksum = regexp.MustCompile(`(?i)count$|total|pagesAvailable|md5|checksum`)
 
-// markRenamed finds the lost properties whose values the same objects now have under other names. The pair must be the only possible pair.
-func markRenamed(differences []Difference) {
-	var candidates []*Difference
-	for i, d := range differences {
-		if form := d.answer().form(); form == removedProperty || form == addedProperty {
-			candidates = append(candidates, &differences[i])
-		}
-	}
-
-	type place struct {
-		answer                  [4]string
-		object, value, checksum string
-	}
-	placeOf := func(d *Difference) place {
-		a := d.Answer
-		return place{d.answerID(), strings.TrimSuffix(a.Path, a.Property), a.Before.Value + a.After.Value, a.Checksum}
-	}
-
-	for _, pair := range groupBy(candidates, placeOf) {
-		lost := slices.IndexFunc(pair, func(d *Difference) bool { return d.Answer.form() == removedProperty })
-		if len(pair) == 2 && pair[0].Answer.form() != pair[1].Answer.form() {
-			pair[lost].RenamedTo = pair[1-lost].Answer.Property
-		}
-	}
-}
-
 // sighting is a kind of change at a route. Two cases that meet the same fault there have the same sighting.
 type sighting struct {
 	route, word, property string

@@ -40,6 +40,11 @@ func given(write string, d Difference) Difference {
 	return d
 }
 
+func renamed(name string, d Difference) Difference {
+	d.RenamedTo = name
+	return d
+}
+
 func aged(d Difference) Difference {
 	d.Case = "edited"
 	d.Answer.AgedItem = "edited"
@@ -89,7 +94,7 @@ func TestOneCauseIsOneEntry(t *testing.T) {
 			[]string{"After Put, some data is missing", "After Delete, there is additional data"},
 		},
 		"a new name": {
-			[]Difference{changed("Get", "Get", "a", "1", ""), changed("Get", "Get", "b", "", "1")},
+			[]Difference{renamed("b", changed("Get", "Get", "a", "1", "")), changed("Get", "Get", "b", "", "1")},
 			[]string{"Get has renamed a to b"},
 		},
 		"a list with its total and another value": {
@@ -197,19 +202,30 @@ func TestEachPartOfATitleIsConfirmed(t *testing.T) {
 }
 
 func TestAnAcceptedNewNameAcceptsNoLoss(t *testing.T) {
-	lost, added := changed("Get", "Get", "a", "1", ""), changed("Get", "Get", "b", "", "1")
+	lost := changed("Get", "Get", "a", "1", "")
+	moved := renamed("b", lost)
 	exit := func(value string, all ...Difference) int {
 		log := gateLog(all...)
 		log.Header.Baseline.Accepted = []Acceptance{{Case: lost.Case, Cause: lost.Cause, Value: value, Reason: "intended"}}
 		return Assemble(log).Exit
 	}
-	written := Assemble(gateLog(lost, added)).Checks[0].firstFailing().ValueToAccept()
+	written := moved.ValueToAccept()
 
 	g := NewWithT(t)
-	g.Expect(exit(written, lost, added)).To(Equal(ExitExpected))
+	g.Expect(exit(written, moved)).To(Equal(ExitExpected))
 	g.Expect(exit(written, lost)).To(Equal(ExitFailed))
-	g.Expect(exit(written, lost, added, changed("Put", "Get", "a", "1", ""))).To(Equal(ExitFailed))
-	g.Expect(exit(lost.Value, lost, added)).To(Equal(ExitExpected), "a file of release 0.7.0")
+	g.Expect(exit(written, moved, changed("Put", "Get", "a", "1", ""))).To(Equal(ExitFailed))
+	g.Expect(exit(lost.Value, moved)).To(Equal(ExitExpected), "a file of release 0.7.0")
+}
+
+func TestTheRepetitionsDecideOnANewName(t *testing.T) {
+	lost := changed("Get", "Get", "a", "1", "")
+	for name, title := range map[string]string{"b": "Get has renamed a to b", "": "Get no longer returns a"} {
+		log := gateLog(renamed("c", lost))
+		repeated := Suspect{Check: "cases", Case: lost.Case, Cause: lost.Cause, Value: lost.Value, RenamedTo: name, Decision: DecisionChanged}
+		log.End.Confirmation = &Confirmation{Suspects: []Suspect{repeated}}
+		NewWithT(t).Expect(sentencesOf(log)).To(ConsistOf(title))
+	}
 }
 
 func TestOnlyAnOpenAPIIsAChangeOfAccess(t *testing.T) {

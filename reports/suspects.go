@@ -28,6 +28,8 @@ type Suspect struct {
 	// Detail is what the run has seen first, and Value the value of the difference in the repetitions.
 	Detail string `json:"detail"`
 	Value  string `json:"value,omitempty"`
+	// RenamedTo is the new name of a lost property in the repetitions.
+	RenamedTo string `json:"renamedTo,omitempty"`
 	// Decision is changed, varies, not-reproduced or not-repeated.
 	Decision Decision `json:"decision"`
 	// New and Old say how often the repetitions on each build have shown the suspect.
@@ -174,8 +176,9 @@ func (b *BaselineComparison) decideDifference(s Suspect) {
 	}
 
 	for i, d := range b.Differences {
-		if isSuspect(d) && d.Kind == ChangedBehaviour {
-			b.Differences[i].Value = cmp.Or(s.Value, d.Value)
+		if isSuspect(d) && d.Kind == ChangedBehaviour && s.Value != "" {
+			b.Differences[i].Value = s.Value
+			b.Differences[i].RenamedTo = s.RenamedTo
 		}
 	}
 }

@@ -1,11 +1,9 @@
 package baseline
 
 import (
-	"cmp"
-	"fmt"
-	"hash/crc32"
 	"slices"
-	"strings"
+
+	"cmp"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
@@ -33,22 +31,6 @@ func (c Change) Difference() reports.Difference {
 			MayVary: c.mayVary(),
 		},
 	}
-}
-
-// ChecksumOf returns the value of reports.AnswerChange.Checksum for changes with one cause.
-func ChecksumOf(changes []Change) string {
-	var places []string
-	for _, c := range changes {
-		if c.Kind != NewProperty && (c.Kind != OfValue || c.New != "") {
-			return ""
-		}
-
-		object := strings.TrimSuffix(c.Path, compare.PropertyOf(c.Path))
-		places = append(places, fmt.Sprintf("%d %q %q", c.Answer, object, c.Old+c.New))
-	}
-
-	slices.Sort(places)
-	return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(strings.Join(places, "\n"))))
 }
 
 // OpensAccess reports whether the server has let a request in that it should forbid. An ordinary error about the data shows that too.

@@ -63,6 +63,8 @@ type File struct {
 	clock *clock
 	// marked has the properties that the user has marked as varying.
 	marked []Varying
+	// accepted has the cases for which the user has accepted a change.
+	accepted map[string]bool
 	// completed has the checks for which Completed has got all answers.
 	completed []string
 	// varying has the properties that the two attempts at any case disagree on.

@@ -43,8 +43,15 @@ func (f *File) ForRun(own Rules, marked []Varying, accepted ...reports.Acceptanc
 
 	forRun := f.withRules(rules)
 	forRun.marked = marked
+	forRun.accepted = map[string]bool{}
+	for _, a := range accepted {
+		forRun.accepted[a.Case] = true
+	}
 	return forRun
 }
+
+// HasAcceptedChange reports whether the user has accepted a change of a case.
+func (f *File) HasAcceptedChange(id string) bool { return f.accepted[id] }
 
 func (f *File) withRules(rules Rules) *File {
 	copied := *f

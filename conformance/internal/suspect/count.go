@@ -102,6 +102,7 @@ func (s *suspect) learn(c reports.CheckResult) {
 	for _, d := range s.wrongAnswersIn(c) {
 		if d.Cause == s.Cause {
 			s.Value = d.Value
+			s.RenamedTo = d.RenamedTo
 			s.attempts.IsRandom = s.attempts.IsRandom || d.Attempts.IsRandom
 		}
 		if !slices.Contains(s.values, d.Value) {

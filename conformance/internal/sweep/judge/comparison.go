@@ -69,6 +69,9 @@ func (res *Results) compare(c *testcase.Case, result *reports.BaselineComparison
 	differences, usable := res.differences(c, result.Differences)
 	result.Compared++
 	result.Differences = append(result.Differences, differences...)
+	if res.oracle.Baseline.HasAcceptedChange(c.ID()) {
+		result.AcceptedCases = append(result.AcceptedCases, c.ID())
+	}
 	if res.oracle.IsSuspect(c) {
 		result.Repeated[c.ID()] = usable
 	}
@@ -108,7 +111,7 @@ func (res *Results) differences(c *testcase.Case, earlier []reports.Difference) 
 		last := s.proof[len(s.proof)-1]
 		d := differenceOf(c, change)
 		d.Kind = s.kind
-		d.Answer.Checksum = baseline.ChecksumOf(s.changes)
+		d.RenamedTo = s.newName
 		d.Answer.IsUnchanged = d.IsEffect && last.isUnchangedAt(change)
 		d.Answer.IsAsNacos = d.IsEffect && res.hasItemAsNacos(c, change)
 		d.Value = res.oracle.Baseline.Value(s.changes, WholeAnswers(s.proof))

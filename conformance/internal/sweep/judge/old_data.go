@@ -68,6 +68,9 @@ func (s AgedStage) Compare(file *baseline.File, result *reports.BaselineComparis
 		switch {
 		case isAlike:
 			result.Compared++
+			if file.HasAcceptedChange(read.ID) {
+				result.AcceptedCases = append(result.AcceptedCases, read.ID)
+			}
 		case read.IsWatched || (hasChanges && hasDoubt): // a copy with a doubt cannot confirm the change
 			undecided++
 		default:
@@ -103,6 +106,16 @@ func withCommonCause(byCopy [][]reports.Difference) (common []reports.Difference
 	return common
 }
 
+// newNameOverTime returns the name under which a lost property has its value at all ages, or "". Each age counts as a further answer.
+func newNameOverTime(lost baseline.Change, changes []baseline.TimedChange) string {
+	var all []baseline.Change
+	for _, timed := range changes {
+		timed.Change.Answer = int(timed.Age.Seconds())
+		all = append(all, timed.Change)
+	}
+	return baseline.NewName(lost, all)
+}
+
 // differences returns a difference for each cause and value of the changes of a case. So an accepted value hides no later value.
 func (s AgedStage) differences(file *baseline.File, c StageResult, read AgedCase, changes []baseline.TimedChange) (all []reports.Difference) {
 	for _, timed := range changes {
@@ -116,7 +129,7 @@ func (s AgedStage) differences(file *baseline.File, c StageResult, read AgedCase
 
 		d := change.Difference()
 		d.Answer.AgedItem = s.Item
-		d.Answer.Checksum = baseline.ChecksumOf(alike)
+		d.RenamedTo = newNameOverTime(change, changes)
 		d.Case = read.ID
 		d.Kind = kindOverTime(change)
 		d.Value = file.Value(alike, []baseline.Attempt{{Answer: change.After}})

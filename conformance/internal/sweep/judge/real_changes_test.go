@@ -149,25 +149,6 @@ func TestOnlyABuiltInRoleIsAboutAccess(t *testing.T) {
 		"Other changes: DELETE /v3/auth/role answers 200 instead of 500 for the second time"))
 }
 
-func TestARenamedPropertyKeepsEachValue(t *testing.T) {
-	list := func(first, second string) baseline.Attempt {
-		body := `{"code":0,"data":[{"ip":"a","port":1,` + first + `},{"ip":"b","port":1,` + second + `}]}`
-		return baseline.Attempt{Answer: baseline.Answer{Route: "list-instances.v3", Status: http.StatusOK, Outcome: compare.Accepted, Body: []byte(body)}}
-	}
-
-	g := NewWithT(t)
-	for second, expected := range map[string]string{
-		`"load":3`: "has renamed weight to load", `"load":0`: "no longer returns weight", `"other":3`: "no longer returns weight",
-	} {
-		old := []baseline.Attempt{list(`"weight":2`, `"weight":3`)}
-		kept := realAnswers{
-			Rules: baseline.CurrentRules("3.2.2", true),
-			Cases: []realCase{{ID: "list-instances.v3 in its ordinary form", Old: old, New: list(`"load":2`, second)}},
-		}
-		g.Expect(kept.entries(g)).To(ConsistOf(HaveSuffix(expected)), second)
-	}
-}
-
 // entries judges the answers by today's rules, and returns the heading and the title of each entry that fails the run.
 func (r realAnswers) entries(g Gomega) (all []string) {
 	old := &reports.Baseline{Verdicts: map[string]reports.Verdict{}, Symptoms: map[string][]reports.Symptom{}}

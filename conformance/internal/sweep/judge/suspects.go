@@ -17,6 +17,8 @@ type suspect struct {
 	// accidents counts the attempts in proof that have an error, or lack their data.
 	accidents int
 	isRandom  bool
+	// newName is the name that a lost property has in the last attempt in proof, or "". An earlier attempt may have read too early.
+	newName string
 }
 
 // suspectsOf returns what any attempt at a case answers differently than the baseline. It also returns the number of attempts that
@@ -48,11 +50,13 @@ func hasFault(a baseline.Attempt) bool { return a.IsBlocked || a.HasError() }
 
 // suspectsIn groups the changes of one attempt.
 func (res *Results) suspectsIn(c *testcase.Case, old baseline.Case, a AttemptResult) (all []*suspect) {
-	for _, change := range res.oracle.Baseline.Changes(old, []baseline.Attempt{a.Whole}) {
+	changes := res.oracle.Baseline.Changes(old, []baseline.Attempt{a.Whole})
+	for _, change := range changes {
 		found := &suspect{kind: res.kindOf(c, change, a), proof: []AttemptResult{a}, changes: []baseline.Change{change}}
 		if at := slices.IndexFunc(all, found.isLike); at >= 0 {
 			all[at].changes = append(all[at].changes, change)
 		} else {
+			found.newName = baseline.NewName(change, changes)
 			all = append(all, found)
 		}
 	}
@@ -75,6 +79,7 @@ func join(all []*suspect, found *suspect) []*suspect {
 	s.isRandom = s.isRandom || !slices.EqualFunc(s.changes, found.changes, isSame)
 	s.proof = append(s.proof, found.proof...)
 	s.changes = found.changes
+	s.newName = found.newName
 	s.accidents += found.accidents
 	return all
 }
