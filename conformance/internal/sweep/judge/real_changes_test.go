@@ -187,6 +187,7 @@ func (r realAnswers) decide() *reports.Confirmation {
 	c := &reports.Confirmation{}
 	for _, s := range r.Suspects {
 		s.Decision = repetitions.Decide(repetitions.Evidence{New: s.New, Old: s.Old, IsOldStored: !r.HasBase, IsLast: true, Suspects: len(r.Suspects)})
+		s.Value = "" // today's rules find the value and the new name in the stored answers
 		c.Suspects = append(c.Suspects, s)
 	}
 	return c
