@@ -39,7 +39,7 @@ type BaselineComparison struct {
 	Compared      int `json:"compared,omitempty"`
 	Undecided     int `json:"undecided,omitempty"`
 	NotInBaseline int `json:"notInBaseline,omitempty"`
-	// AcceptedCases has the compared cases for which the user has accepted a change.
+	// AcceptedCases has the compared cases for which the user has accepted a change, unless a status of the case has changed.
 	AcceptedCases []string `json:"acceptedCases,omitempty"`
 	// Lacking counts the cases among NotInBaseline that the run of the baseline should have kept.
 	Lacking int `json:"lacking,omitempty"`

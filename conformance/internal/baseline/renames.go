@@ -15,7 +15,7 @@ type place struct {
 
 // NewName returns the name under which each object that has lost the property of a change now has its value, or "".
 // all has the changes of the whole attempt. No other lost property, and no other new name, may fit.
-func NewName(c Change, all []Change) string {
+func (f *File) NewName(c Change, all []Change) string {
 	if !c.isLoss() {
 		return ""
 	}
@@ -28,7 +28,39 @@ func NewName(c Change, all []Change) string {
 	if len(oldNames) != 1 || len(newNames) != 1 {
 		return ""
 	}
+
+	changesContent := func(other Change) bool {
+		return other.isLoss() && compare.PropertyOf(other.Path) == oldNames[0] && !f.keepsContent(other, newNames[0])
+	}
+	if slices.ContainsFunc(all, changesContent) {
+		return ""
+	}
 	return newNames[0]
+}
+
+// keepsContent reports whether a lost list or object has its content under a new name. Further properties do no harm.
+func (f *File) keepsContent(lost Change, newName string) bool {
+	onlyCounts := f.isArbitraryPart(lost.Before)
+	before, _ := f.facts(lost.Before, onlyCounts)
+	after, _ := f.facts(lost.After, onlyCounts)
+
+	newPath := strings.TrimSuffix(lost.Path, compare.PropertyOf(lost.Path)) + newName
+	differences := compare.Differences(contentOf(after, newPath), contentOf(before, lost.Path))
+
+	return !slices.ContainsFunc(differences, func(d compare.Difference) bool {
+		return d.Kind != compare.Added && f.isFixed(lost.Before, lost.Path+d.Path, d.Expected)
+	})
+}
+
+// contentOf returns the facts inside a list or an object. Their paths lack the path of that list or object.
+func contentOf(facts compare.Facts, outer string) compare.Facts {
+	content := compare.Facts{}
+	for path, value := range facts {
+		if strings.HasPrefix(path, outer+".") || strings.HasPrefix(path, outer+"[") {
+			content[strings.TrimPrefix(path, outer)] = value
+		}
+	}
+	return content
 }
 
 func (c Change) isLoss() bool { return c.Kind == OfValue && c.New == "" }

@@ -29,6 +29,8 @@ type suspect struct {
 	// values has each value that a difference had on the new build, and symptoms the symptoms of each failure there.
 	values   []string
 	symptoms [][]reports.Symptom
+	// newNames has the names that the repetitions have found for a lost property.
+	newNames []string
 	// races is empty unless the kind is failedRaces.
 	races []*race
 
@@ -102,12 +104,22 @@ func (s *suspect) learn(c reports.CheckResult) {
 	for _, d := range s.wrongAnswersIn(c) {
 		if d.Cause == s.Cause {
 			s.Value = d.Value
-			s.RenamedTo = d.RenamedTo
+			s.learnNewName(d.RenamedTo)
 			s.attempts.IsRandom = s.attempts.IsRandom || d.Attempts.IsRandom
 		}
 		if !slices.Contains(s.values, d.Value) {
 			s.values = append(s.values, d.Value)
 		}
+	}
+}
+
+// learnNewName keeps the new name of a lost property only while all repetitions agree on that name.
+func (s *suspect) learnNewName(name string) {
+	s.newNames = slices.Compact(append(s.newNames, name))
+
+	s.RenamedTo = ""
+	if len(s.newNames) == 1 {
+		s.RenamedTo = name
 	}
 }
 

@@ -69,11 +69,14 @@ func (res *Results) compare(c *testcase.Case, result *reports.BaselineComparison
 	differences, usable := res.differences(c, result.Differences)
 	result.Compared++
 	result.Differences = append(result.Differences, differences...)
-	if res.oracle.Baseline.HasAcceptedChange(c.ID()) {
-		result.AcceptedCases = append(result.AcceptedCases, c.ID())
-	}
 	if res.oracle.IsSuspect(c) {
 		result.Repeated[c.ID()] = usable
+	}
+
+	// Another status hides whether the answer still has an accepted change.
+	hasOtherStatus := slices.ContainsFunc(differences, func(d reports.Difference) bool { return d.Answer.Part == reports.PartStatus })
+	if res.oracle.Baseline.HasAcceptedChange(c.ID()) && !hasOtherStatus {
+		result.AcceptedCases = append(result.AcceptedCases, c.ID())
 	}
 }
 

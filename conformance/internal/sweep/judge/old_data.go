@@ -107,13 +107,13 @@ func withCommonCause(byCopy [][]reports.Difference) (common []reports.Difference
 }
 
 // newNameOverTime returns the name under which a lost property has its value at all ages, or "". Each age counts as a further answer.
-func newNameOverTime(lost baseline.Change, changes []baseline.TimedChange) string {
+func newNameOverTime(file *baseline.File, lost baseline.Change, changes []baseline.TimedChange) string {
 	var all []baseline.Change
 	for _, timed := range changes {
 		timed.Change.Answer = int(timed.Age.Seconds())
 		all = append(all, timed.Change)
 	}
-	return baseline.NewName(lost, all)
+	return file.NewName(lost, all)
 }
 
 // differences returns a difference for each cause and value of the changes of a case. So an accepted value hides no later value.
@@ -129,7 +129,7 @@ func (s AgedStage) differences(file *baseline.File, c StageResult, read AgedCase
 
 		d := change.Difference()
 		d.Answer.AgedItem = s.Item
-		d.RenamedTo = newNameOverTime(change, changes)
+		d.RenamedTo = newNameOverTime(file, change, changes)
 		d.Case = read.ID
 		d.Kind = kindOverTime(change)
 		d.Value = file.Value(alike, []baseline.Attempt{{Answer: change.After}})

@@ -38,6 +38,75 @@ func TestARenamedPropertyKeepsEachValue(t *testing.T) {
 	}
 }
 
+// compareAttempts compares attempts at a case that has an accepted change.
+func compareAttempts(old baseline.Answer, attempts ...baseline.Attempt) reports.BaselineComparison {
+	s := standardOf("3.2.2")
+	c := findCase(s, "list-instances.v3 in its ordinary form")
+
+	file := baseline.New()
+	file.Add(c.ID(), baseline.Case{Attempts: []baseline.Attempt{{Answer: old}}})
+	file = file.ForRun(baseline.CurrentRules("3.2.2", true), nil, reports.Acceptance{Case: c.ID()})
+
+	oracle := &Oracle{Standard: s, Baseline: file}
+	oracle.checksums.Store(c, "")
+	res := NewResults(oracle, baseline.New())
+	for _, a := range attempts {
+		res.Attempts[c] = append(res.Attempts[c], AttemptResult{Whole: a, Differs: true, Commands: []string{""}})
+	}
+
+	var result reports.BaselineComparison
+	res.compare(c, &result)
+	return result
+}
+
+func lossOf(property, newName string) OmegaMatcher {
+	return And(HaveField("Cause", "The property "+property+" is gone"), HaveField("RenamedTo", newName))
+}
+
+func TestARenamedListOrObjectKeepsItsContent(t *testing.T) {
+	const list, object = `[{"name":"a","size":1},{"name":"b","size":2}]`, `{"size":1,"inner":{"size":2}}`
+
+	for _, row := range []struct{ before, after, newName string }{
+		{list, list, "new"},
+		{list, `[{"name":"a","size":1,"more":0},{"name":"b","size":2}]`, "new"},
+		{list, `[]`, ""},
+		{list, `[{"name":"a","size":1}]`, ""},
+		{list, `[{"name":"a","size":1},{"name":"b","size":3}]`, ""},
+		{`[]`, `[]`, "new"},
+		{`[]`, list, ""},
+		{object, object, "new"},
+		{object, `{}`, ""},
+		{object, `{"size":1,"inner":{"size":3}}`, ""},
+	} {
+		now := baseline.Attempt{Answer: listOf(`"new":`+row.before, `"new":`+row.after)}
+		result := compareAttempts(listOf(`"old":`+row.before, `"old":`+row.before), now)
+		NewWithT(t).Expect(result.Differences).To(ContainElement(lossOf("old", row.newName)), "%+v", row)
+	}
+}
+
+func TestOnlyTheFirstAttemptMayLackTheValueOfARenamedProperty(t *testing.T) {
+	right := baseline.Attempt{Answer: listOf(`"load":2`, `"load":3`)}
+	wrong := baseline.Attempt{Answer: listOf(`"load":2`, `"load":77`)}
+
+	for wrongAt, newName := range []string{"load", "", "", ""} {
+		attempts := []baseline.Attempt{right, right, right, right}
+		attempts[wrongAt] = wrong
+
+		result := compareAttempts(listOf(`"weight":2`, `"weight":3`), attempts...)
+		NewWithT(t).Expect(result.Differences).To(ContainElement(lossOf("weight", newName)), "attempt %d", wrongAt)
+	}
+}
+
+func TestAnotherStatusHidesWhetherAnAcceptedChangeIsGone(t *testing.T) {
+	old := listOf(`"weight":2`, `"weight":3`)
+	refusal := baseline.Answer{Route: old.Route, Status: http.StatusForbidden, Outcome: compare.Forbidden, Body: []byte(`{}`)}
+
+	g := NewWithT(t)
+	g.Expect(compareAttempts(old, baseline.Attempt{Answer: old}).AcceptedCases).To(HaveLen(1))
+	g.Expect(compareAttempts(old, baseline.Attempt{Answer: refusal}).AcceptedCases).To(BeEmpty())
+	g.Expect(compareAttempts(old, baseline.Attempt{Answer: refusal, IsBlocked: true}).AcceptedCases).To(BeEmpty())
+}
+
 func TestARenamedPropertyKeepsItsValueOverTime(t *testing.T) {
 	timeline := func(first, early, late string) baseline.Timeline {
 		return baseline.Timeline{Spans: []baseline.Span{
@@ -54,7 +123,6 @@ func TestARenamedPropertyKeepsItsValueOverTime(t *testing.T) {
 		var result reports.BaselineComparison
 		AgedStage{Cases: []AgedCase{{ID: "edited"}}, Copies: []StageResult{now}}.Compare(file, &result)
 
-		loss := And(HaveField("Cause", "The property weight is gone"), HaveField("RenamedTo", expected))
-		NewWithT(t).Expect(result.Differences).To(ContainElement(loss), late)
+		NewWithT(t).Expect(result.Differences).To(ContainElement(lossOf("weight", expected)), late)
 	}
 }

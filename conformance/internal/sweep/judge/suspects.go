@@ -17,7 +17,7 @@ type suspect struct {
 	// accidents counts the attempts in proof that have an error, or lack their data.
 	accidents int
 	isRandom  bool
-	// newName is the name that a lost property has in the last attempt in proof, or "". An earlier attempt may have read too early.
+	// newName is the name that a lost property has in all attempts in proof, or "". The first of several may have read too early.
 	newName string
 }
 
@@ -56,7 +56,7 @@ func (res *Results) suspectsIn(c *testcase.Case, old baseline.Case, a AttemptRes
 		if at := slices.IndexFunc(all, found.isLike); at >= 0 {
 			all[at].changes = append(all[at].changes, change)
 		} else {
-			found.newName = baseline.NewName(change, changes)
+			found.newName = res.oracle.Baseline.NewName(change, changes)
 			all = append(all, found)
 		}
 	}
@@ -75,11 +75,16 @@ func join(all []*suspect, found *suspect) []*suspect {
 	}
 
 	s := all[at]
+	if len(s.proof) == 1 {
+		s.newName = found.newName
+	} else if s.newName != found.newName {
+		s.newName = ""
+	}
+
 	isSame := func(a, b baseline.Change) bool { return a.Path == b.Path && a.New == b.New }
 	s.isRandom = s.isRandom || !slices.EqualFunc(s.changes, found.changes, isSame)
 	s.proof = append(s.proof, found.proof...)
 	s.changes = found.changes
-	s.newName = found.newName
 	s.accidents += found.accidents
 	return all
 }
