@@ -1,9 +1,8 @@
 package baseline
 
 import (
-	"slices"
-
 	"cmp"
+	"slices"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"

@@ -13,8 +13,8 @@ type place struct {
 	object, value string
 }
 
-// NewName returns the name under which each object that has lost the property of a change now has its value, or "".
-// all has the changes of the whole attempt. No other lost property, and no other new name, may fit.
+// NewName returns the new name of a lost property: "load", if each object that had "weight": 2 now has "load": 2.
+// It returns "" unless exactly one old name and one new name fit. all has the changes of the whole attempt.
 func (f *File) NewName(c Change, all []Change) string {
 	if !c.isLoss() {
 		return ""

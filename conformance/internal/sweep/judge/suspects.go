@@ -17,7 +17,7 @@ type suspect struct {
 	// accidents counts the attempts in proof that have an error, or lack their data.
 	accidents int
 	isRandom  bool
-	// newName is the name that a lost property has in all attempts in proof, or "". The first of several may have read too early.
+	// newName is the name that a lost property has in the attempts in proof, or "" if they disagree.
 	newName string
 }
 
@@ -75,6 +75,8 @@ func join(all []*suspect, found *suspect) []*suspect {
 	}
 
 	s := all[at]
+
+	// The first attempt may have read too early, so the second attempt replaces its name.
 	if len(s.proof) == 1 {
 		s.newName = found.newName
 	} else if s.newName != found.newName {
