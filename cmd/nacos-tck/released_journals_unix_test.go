@@ -85,6 +85,26 @@ func TestReleasedRecordOfACopyLetsItCatchUp(t *testing.T) {
 	})
 }
 
+func TestReleasedBackupIsPutBack(t *testing.T) {
+	eachReleased(t, "backup", func(t *testing.T, dir string) {
+		g := NewWithT(t)
+		ownJournals(t, "backups")
+		address := startServing(t, "--port", "0", "--seed", filepath.Join(dir, "target.yaml")).addresses[0]
+		read := func(query string) func() string {
+			return func() string { return get(t, "http://"+address+"/nacos/v1/cs/configs?group=DEFAULT_GROUP&"+query) }
+		}
+		changed := read("tenant=shop&dataId=application.yaml")
+		g.Eventually(changed, "1m").Should(ContainSubstring("port: 9090"))
+
+		undone := run(t, "snapshot", "restore", filepath.Join(dir, "replaced.yaml"), "--target", address, "--apply")
+		g.Expect(undone.code).To(Equal(reports.ExitExpected), undone.stdout)
+
+		g.Eventually(changed, "1m").Should(ContainSubstring("port: 8080"))
+		g.Eventually(read("dataId=cipher-aes-db"), "1m").Should(ContainSubstring("Q0lQSEVS"))
+		awaitReleasedData(t, address)
+	})
+}
+
 // copyJournals gives the copies the names that the release would have chosen for a server at the address.
 func copyJournals(g *WithT, from, to, address string) {
 	files, err := os.ReadDir(from)

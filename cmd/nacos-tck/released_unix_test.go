@@ -50,6 +50,7 @@ var releases = []released{
 		commit: "f7fec1f0", catalogue: 2973,
 		items: []string{"baseline", "chaos", "chaos-failed", "copy", "known.yaml", "old-data", "snapshots", "upgrade"},
 	},
+	{commit: "21eaa82d", catalogue: 3157, items: []string{"backup", "deficient", "known.yaml", "operations", "routes"}},
 }
 
 // eachRelease runs a subtest for each release.
