@@ -1,6 +1,7 @@
 package client
 
 import (
+	"sync"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
@@ -108,27 +109,28 @@ func (s *Session) Repeat(interval, d time.Duration, send func()) {
 	s.WatchEvery(interval, d, func() bool { send(); return false })
 }
 
-// Parallel runs parts of a scenario in parallel and returns when all have ended. It repeats the first panic of a part.
+// Parallel runs parts of a scenario in parallel and returns when all have ended. It repeats the panic of the first part in the list
+// that has one, so that a race does not choose why a scenario is untestable.
 func (s *Session) Parallel(parts ...func()) {
 	if s.rehearsal != nil {
 		s.rehearsal.parallel(parts)
 		return
 	}
-	panics := make(chan any, len(parts))
+
+	panics := make([]any, len(parts))
+	var running sync.WaitGroup
 	for i, part := range parts {
-		go func() {
-			defer func() { panics <- recover() }()
+		running.Go(func() {
+			defer func() { panics[i] = recover() }()
 			s.stagger(i)
 			part()
-		}()
+		})
 	}
-	var first any
-	for range parts {
-		if p := <-panics; first == nil {
-			first = p
+	running.Wait()
+
+	for _, value := range panics {
+		if value != nil {
+			panic(value)
 		}
-	}
-	if first != nil {
-		panic(first)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -227,7 +228,8 @@ func (s *subject) pushAgain(mark, service string, change func(*pushedList)) bool
 		return false
 	}
 	s.Mark(mark)
-	for _, push := range lastByClusters {
+	for _, clusters := range slices.Sorted(maps.Keys(lastByClusters)) {
+		push := lastByClusters[clusters]
 		list := listIn(&push)
 		change(&list)
 		s.pushList(push.Protocol, push.Connection, list)

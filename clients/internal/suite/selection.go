@@ -72,7 +72,8 @@ func selectAndPick(e *harness.Env) {
 
 	s.store(2, withDisabled)
 	e.Check(s.server.Register(withDisabled, third.IP, third.Port, func(_ *seed.Service, i *seed.Instance) { i.Enabled = new(false) }))
-	for service, weights := range weightsOf {
+	for _, service := range slices.Sorted(maps.Keys(weightsOf)) {
+		weights := weightsOf[service]
 		instances := s.instancesAt(len(weights))
 		for i, weight := range weights {
 			instances[i].Weight = weight
@@ -103,7 +104,7 @@ func leavesOutThird(op adapter.Op, service string) Verify {
 		if call == nil {
 			return notReached(choiceStep(op, service))
 		}
-		chosen := slices.Collect(maps.Keys(call.Answer.Counts))
+		chosen := slices.Sorted(maps.Keys(call.Answer.Counts))
 		for _, instance := range call.Answer.Instances {
 			chosen = append(chosen, instance.Address())
 		}

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"maps"
 	"net/http"
 	"slices"
 
@@ -23,7 +24,8 @@ func membersAt(h engine.History, node int) []api.Member {
 func oneLeaderPerTerm(all []api.Member) bool {
 	leaders := map[string]string{}
 	for _, m := range all {
-		for name, group := range m.RaftGroups {
+		for _, name := range slices.Sorted(maps.Keys(m.RaftGroups)) {
+			group := m.RaftGroups[name]
 			term := fmt.Sprint(name, " ", group.Term)
 			switch known := leaders[term]; {
 			case group.Leader == "":

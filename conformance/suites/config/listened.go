@@ -37,7 +37,7 @@ func readListened(s *client.Session, config api.Config, listeners api.Answer) {
 func firstListener(a api.Answer) string {
 	for _, property := range []string{"listenersStatus", "lisentersGroupkeyStatus"} { // v1 misspells it
 		if byAddress, _ := a.Content()[property].(map[string]any); len(byAddress) > 0 {
-			return slices.Min(slices.Collect(maps.Keys(byAddress)))
+			return slices.Sorted(maps.Keys(byAddress))[0]
 		}
 	}
 	return "127.0.0.1"

@@ -21,8 +21,9 @@ func neverBeating() scenario {
 			timed := s.NewInstanceAs("timed", plain.Service).With("metadata", timeouts("500", "1000", "2000"))
 			ill := s.NewInstanceAs("ill", plain.Service).With("healthy", "false")
 			parts := []func(){func() { watch(s, plain.Service, time.Second, length) }}
-			for name, i := range map[string]api.Instance{"plain": plain, "timed": timed, "ill": ill} {
-				c := s.Connect(name)
+			names := []string{"plain", "timed", "ill"}
+			for n, i := range []api.Instance{plain, timed, ill} {
+				c := s.Connect(names[n])
 				c.Register("register", i)
 				parts = append(parts, func() { c.KeepAlive(5*time.Second, length) })
 			}

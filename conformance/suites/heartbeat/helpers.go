@@ -2,6 +2,7 @@ package heartbeat
 
 import (
 	"encoding/json"
+	"maps"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
@@ -86,14 +87,11 @@ func untilUnhealthyIn(s *client.Session, i api.Instance, services ...api.Service
 
 // timeouts returns metadata with the three reserved keys, in milliseconds; empty ones are left out.
 func timeouts(interval, timeout, deleteTimeout string) string {
-	metadata := map[string]string{}
-	for key, value := range map[string]string{
+	metadata := map[string]string{
 		"preserved.heart.beat.interval": interval, "preserved.heart.beat.timeout": timeout, "preserved.ip.delete.timeout": deleteTimeout,
-	} {
-		if value != "" {
-			metadata[key] = value
-		}
 	}
+	maps.DeleteFunc(metadata, func(_, value string) bool { return value == "" })
+
 	text, _ := json.Marshal(metadata) // strings always encode
 	return string(text)
 }

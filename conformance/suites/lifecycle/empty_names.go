@@ -114,11 +114,14 @@ func deleteAtEnd(s *client.Session, service api.Service) {
 
 // allNames lists all services of the namespace, of every group, and those of an unused namespace.
 func allNames(s *client.Session, namespace string) {
-	for step, namespace := range map[string]string{"names": namespace, "names-elsewhere": s.Name("elsewhere")} {
+	list := func(step, namespace string) {
 		s.Send(step, api.Request{Feature: s.API.Admin, HTTPRequest: wire.HTTPRequest{
 			Method: http.MethodGet, Path: "/v1/ns/service/names", Query: url.Values{"namespaceId": {namespace}},
 		}})
 	}
+
+	list("names", namespace)
+	list("names-elsewhere", s.Name("elsewhere"))
 }
 
 func listsStill(variant string) suites.Check {

@@ -14,29 +14,31 @@ import (
 
 // missingParameters sends requests that lack a required parameter each.
 func missingParameters() scenario {
-	steps := map[string]string{"list": "serviceName", "deregister-no-name": "serviceName", "deregister-no-ip": "ip", "deregister-no-port": "port"}
+	steps := []struct{ name, param string }{
+		{"list", "serviceName"}, {"deregister-no-name", "serviceName"}, {"deregister-no-ip", "ip"}, {"deregister-no-port", "port"},
+	}
 	return scenario{
 		ID:          "lifecycle.missing-parameters",
 		Description: "Instances are listed and deregistered without a service name, address or port.",
 		APIs:        suites.HTTP,
 		Run: func(s *client.Session) {
 			i := api.Instance{Service: api.Service{Name: s.Name("missing")}, IP: s.IP(8080), Port: 8080}
-			for step, param := range steps {
+			for _, step := range steps {
 				request := s.API.Deregister(i)
-				if step == "list" {
+				if step.name == "list" {
 					request = s.API.ListInstances(i.Service)
 				}
-				s.Send(step, request.Without(param))
+				s.Send(step.name, request.Without(step.param))
 			}
 		},
 		Checks: []suites.Check{
 			check("missing-parameter-named", func(g gomega.Gomega, h engine.History) {
-				for step, param := range steps {
-					if step == "deregister-no-name" && h.Value("namelessWrite") == "server-error" {
-						g.Expect(h).To(match.HaveResponse(step).WithStatus(http.StatusInternalServerError))
+				for _, step := range steps {
+					if step.name == "deregister-no-name" && h.Value("namelessWrite") == "server-error" {
+						g.Expect(h).To(match.HaveResponse(step.name).WithStatus(http.StatusInternalServerError))
 						continue
 					}
-					g.Expect(h).To(match.HaveResponse(step).WithStatus(http.StatusBadRequest).WithCode(10000).Containing("'" + param + "'"))
+					g.Expect(h).To(match.HaveResponse(step.name).WithStatus(http.StatusBadRequest).WithCode(10000).Containing("'" + step.param + "'"))
 				}
 			}),
 		},

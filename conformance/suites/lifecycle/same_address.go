@@ -40,13 +40,13 @@ func oneAddress() scenario {
 			second := api.Instance{Service: first, IP: i.IP, Port: i.Port + 1}
 			s.RecordValue("second", second.Address())
 			s.Register("register", second)
-			for fact, neighbour := range map[string]api.Service{
-				"in-other-group":     s.CleanUpAfter(s.ServiceBeside(api.Service{Namespace: first.Namespace, Group: group}, "in-other-group")),
-				"in-other-namespace": s.CleanUpAfter(s.ServiceBeside(api.Service{Namespace: namespace, Group: first.Group}, "in-other-namespace")),
-			} {
+			addNeighbour := func(fact string, place api.Service) {
+				neighbour := s.CleanUpAfter(s.ServiceBeside(place, fact))
 				s.RecordValue(fact, neighbour.Name)
 				s.Register("register", s.NewInstanceAs("neighbour", neighbour))
 			}
+			addNeighbour("in-other-group", api.Service{Namespace: first.Namespace, Group: group})
+			addNeighbour("in-other-namespace", api.Service{Namespace: namespace, Group: first.Group})
 			s.WaitOutVisibilityLimit() // nothing may appear in another service
 			for n, place := range all {
 				i.Service = place

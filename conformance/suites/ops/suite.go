@@ -49,10 +49,11 @@ func state() scenario {
 					mode = a.Content()["function_mode"]
 					return a.Status == http.StatusOK && a.JSON() != nil
 				}))
-				for module, other := range map[string]string{"naming": "config", "config": "naming"} {
-					if mode != other {
-						g.Expect(h).To(match.HaveResponse(module).WithStatus(http.StatusOK))
-					}
+				if mode != "config" {
+					g.Expect(h).To(match.HaveResponse("naming").WithStatus(http.StatusOK))
+				}
+				if mode != "naming" {
+					g.Expect(h).To(match.HaveResponse("config").WithStatus(http.StatusOK))
 				}
 			}),
 		},

@@ -121,7 +121,11 @@ func healthChecks(a match.Answer) map[string]any {
 	clusters := map[string]any{}
 	list, _ := a.Content()["clusters"].([]any)
 	byName, _ := a.Content()["clusterMap"].(map[string]any)
-	for _, item := range slices.AppendSeq(list, maps.Values(byName)) {
+	for _, name := range slices.Sorted(maps.Keys(byName)) {
+		list = append(list, byName[name])
+	}
+
+	for _, item := range list {
 		cluster, _ := item.(map[string]any)
 		checker, _ := cluster["healthChecker"].(map[string]any)
 		name, _ := cluster["name"].(string)
