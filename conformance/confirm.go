@@ -45,6 +45,7 @@ func confirm(ctx context.Context, o Options, log *reports.Log) {
 
 	// Errors and wrong data can depend on load, so they count even if their suspects were cleared.
 	log.End.Errors = c.compareErrors(ctx)
+	log.End.Errors.Differences = append(log.End.Errors.Differences, c.lostWays(ctx)...)
 }
 
 func newConfirmation(o Options, log *reports.Log) *confirmation {

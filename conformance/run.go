@@ -18,6 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/suites/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/internal/ways"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -70,6 +71,8 @@ type Options struct {
 	round *suspect.Round
 	// isControl is true for a main run that only shows whether the server survives it.
 	isControl bool
+	// ways are those of the main run. They are nil until it has found them.
+	ways *runWays
 }
 
 // Plan returns what Run will do. It fails if the selection matches nothing. It reads from the server which writes would harm it.
@@ -158,7 +161,7 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 
 // runPlan makes the main run, or a repetition of some of its checks.
 func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtures.Target], error) {
-	confirming := confirmerFor(ctx, o)
+	plainCtx, given := ctx, o
 	d := deploymentOf(ctx, o.Source)
 	generated := sweepFor(o, d)
 	plan, err := planFor(o, d, reach{}, generated)
@@ -173,6 +176,15 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 	_, env.forbidsInstances = o.Forbidden[string(harm.EphemeralNaming)]
 	cleaner := fixtures.NewCleaner(ctx, 0, o.Source.Target().All()...)
 	announced := announceWarmUp(o.Observer)
+	if o.ways == nil {
+		o.ways = findWays(ctx, env, o, plan, d)
+		given.ways = o.ways
+	}
+	env.ways = o.ways.used
+	if o.Keep != nil {
+		o.Keep.file.Ways = env.ways
+	}
+
 	warm := env.warmUp(ctx, env.withAPI(o.Source.Target()))
 	if err := d.refusalAfter(warm, o); err != nil && ctx.Err() == nil {
 		announced.Stop()
@@ -199,7 +211,8 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 	planned := plan.Record()
 	o.Header = describe(o, warm)
 	named := requirements.DefectStatements(versionToExcuse(o), defectsToName(o, defects, planned))
-	o.Header.Statements = slices.Concat(reach.statements(), o.Header.Statements, named, d.risks.statements(plan))
+	o.Header.Statements = slices.Concat(reach.statements(), o.Header.Statements, named, d.risks.statements(plan), ways.Statements(env.ways))
+	o.Header.Ways = ways.Record(env.ways)
 	if generated != nil {
 		generated.Select(planned)
 		o.Header.Statements = append(o.Header.Statements, generated.LeftOut()...)
@@ -214,7 +227,7 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 	log, err := engine.Run(client.WithQueues(ctx), engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
 		Expectations: slices.Concat(o.Expectations, excuses(o, defects), newChecks(o, planned)), Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
-		Doubt: o.Source.Target().Interruption, Confirm: confirming,
+		Doubt: o.Source.Target().Interruption, Confirm: confirmerFor(plainCtx, given),
 	})
 	return log, plan, err
 }
@@ -230,8 +243,9 @@ func confirmerFor(ctx context.Context, o Options) func(*reports.Log) {
 // environment provides the servers of a source to scenarios.
 type environment struct {
 	fixtures.Source
-	sdk fixtures.SDK
-	api func() *api.Version
+	sdk  fixtures.SDK
+	api  func() *api.Version
+	ways api.Ways
 	// forbidsInstances leaves out the warm-up and the marker, which register instances outside the scenarios.
 	forbidsInstances bool
 	// leasing is full while a cluster may be starting or closing. Waiting for a mutex would stop virtual time, which both need.
@@ -265,15 +279,27 @@ func (e environment) Lease(ctx context.Context, scenario string, class engine.Cl
 	return target, stop, nil
 }
 
-// withAPI returns the target with the version of the API and the client library that the run uses.
+// withAPI returns the target with the version of the API, the ways and the client library that the run uses.
 func (e environment) withAPI(target *fixtures.Target) *fixtures.Target {
 	with := *target
 	with.API = e.api()
 	with.SDK = e.sdk
+	with.Ways = e.ways
 	return &with
 }
 
+// setUpSupport is that of HTTP, unless the run has found another way.
+func (e environment) setUpSupport() engine.Support {
+	if e.ways.Choose(api.Register, e.api().Name) != e.api().Name {
+		return engine.Answered
+	}
+	return e.Feature(fixtures.HTTP)
+}
+
 func (e environment) FeatureAnswer(name string) string {
+	if name == client.FeatureSetUp {
+		name = fixtures.HTTP
+	}
 	if s, ok := e.Source.(interface{ FeatureAnswer(string) string }); ok {
 		return s.FeatureAnswer(name)
 	}
@@ -281,5 +307,8 @@ func (e environment) FeatureAnswer(name string) string {
 }
 
 func (e environment) Feature(name string) engine.Support {
+	if name == client.FeatureSetUp {
+		return e.setUpSupport()
+	}
 	return engine.Support(e.Source.Feature(name))
 }

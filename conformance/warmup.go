@@ -58,7 +58,7 @@ func (e environment) warmUp(ctx context.Context, target *fixtures.Target) warmth
 	service := api.Service{Name: "tck-warm-up-" + redact.TestID(rand.Uint32())}
 	use := func(s *client.Session) { useAll(s, service, e.has) }
 	if e.has(fixtures.HTTP) {
-		deletion := undo.NewChange("delete a service of a test", target.API.DeleteService(service))
+		deletion := undo.NewChange("delete a service of a test", target.Complete(target.API.DeleteService(service)))
 		deletion.Expires = true // a cluster that has just started can bring its ephemeral instances back for some minutes
 		// Without a journal, the server removes the empty service of a killed run.
 		entry, _ := target.Undo.Record(deletion)
@@ -106,7 +106,7 @@ func (e environment) loadClasses(ctx context.Context) {
 	answerTimes(ctx, target, func(s *client.Session) { useAll(s, service, e.has) }, 1)
 
 	if e.has(fixtures.HTTP) {
-		fixtures.Revert([]*undo.Entry{{Change: undo.NewChange("delete a service of a test", target.API.DeleteService(service))}}, target)
+		fixtures.Revert([]*undo.Entry{{Change: undo.NewChange("delete a service of a test", target.Complete(target.API.DeleteService(service)))}}, target)
 	}
 }
 

@@ -36,6 +36,8 @@ type Header struct {
 	Statements []Statement `json:"statements,omitempty"`
 	// Baseline is the earlier run that this run is compared with, or nil.
 	Baseline *Baseline `json:"baseline,omitempty"`
+	// Ways says how the run has made its set-ups and observations. It is nil in logs up to release 0.8.0.
+	Ways *Ways `json:"ways,omitempty"`
 	// Routes are the routes that the build declares. Only a sweep of a distribution has them.
 	Routes []Route `json:"routes,omitempty"`
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/session"
+	"github.com/nacos-tck/nacos-tck/internal/ways"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -14,8 +15,8 @@ import (
 
 // The group and the namespace of configurations are the same in all runs, because Nacos keeps a row with the capacity of each.
 const (
-	ConfigGroup     = "tck-config"
-	ConfigNamespace = "tck-config"
+	ConfigGroup     = ways.ConfigGroup
+	ConfigNamespace = ways.ConfigGroup
 )
 
 // NewConfig returns a configuration with a unique data id, which it records under the name.
@@ -59,6 +60,9 @@ type Configs struct {
 	gaveUp bool
 	// polled is closed when the last long poll has ended.
 	polled chan struct{}
+	// writer is nil unless a Listener must write in another way. isSetUp is true in the rehearsal of a Publisher.
+	writer  *Configs
+	isSetUp bool
 }
 
 // Configs returns a client for configurations. Over gRPC it has a connection of its own.
@@ -78,6 +82,9 @@ func (c *Configs) Send(step string, r api.Request) api.Answer {
 	if c.Connection != nil {
 		return c.Connection.exchange(reports.KindRequest, step, r)
 	}
+	if c.isSetUp {
+		r.Feature = FeatureSetUp
+	}
 	if s.rehearsal != nil {
 		s.rehearsal.require(r.Feature)
 	}
@@ -91,6 +98,10 @@ func (c *Configs) Publish(step string, config api.Config, content string) api.An
 
 // PublishWith is Publish with further settings.
 func (c *Configs) PublishWith(step string, config api.Config, p api.Publication) api.Answer {
+	if c.writer != nil {
+		return c.writer.PublishWith(step, config, p)
+	}
+
 	c.session.DeleteConfigAtEnd(config)
 	if c.Connection != nil && c.Connection.conn != nil {
 		c.removeAtEnd(config)
@@ -140,6 +151,9 @@ func (c *Configs) isOnlyInCache(send undo.Send, config api.Config) bool {
 
 // Remove deletes a configuration.
 func (c *Configs) Remove(step string, config api.Config) api.Answer {
+	if c.writer != nil {
+		return c.writer.Remove(step, config)
+	}
 	return c.Write(step, c.API.DeleteConfig(config))
 }
 

@@ -46,7 +46,7 @@ func (c *Configs) Poll(step string, r api.Request) {
 	})
 	go func() {
 		defer close(polled)
-		if x := s.http.Do(ctx, r.HTTPRequest); ctx.Err() == nil {
+		if x := s.http.Do(ctx, s.withDefaults(r).HTTPRequest); ctx.Err() == nil {
 			answer := wire.StreamMessage{Type: fmt.Sprintf("HTTP %d", x.Status), Body: x.Body, End: x.Err}
 			s.rec.Record(reports.KindPush, c.name+"."+PollAnswer, x.Received, x.Received, answer)
 		}

@@ -21,6 +21,8 @@ type Connection struct {
 	name    string
 	id      string        // that the server has given it, known after SetUp
 	conn    *session.Conn // nil in a rehearsal
+	// hasPlainSteps is true if its requests are recorded without its name.
+	hasPlainSteps bool
 
 	mu       sync.Mutex
 	received []wire.StreamMessage
@@ -144,7 +146,10 @@ func (c *Connection) record(kind reports.Kind, name, payloadType string, send fu
 		s.note(x.ResponseType != "")
 	}
 	x.Body = s.withoutOthers(x.Type, x.Body)
-	s.rec.Record(kind, c.name+"."+name, x.Sent, x.Received, x)
+	if !c.hasPlainSteps {
+		name = c.name + "." + name
+	}
+	s.rec.Record(kind, name, x.Sent, x.Received, x)
 	return api.GRPCAnswer(x)
 }
 

@@ -1,12 +1,10 @@
 package client
 
 import (
-	"strings"
-
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// WithoutDefaults returns a session that adds no namespace or group to requests, even for a server that needs them.
+// WithoutDefaults returns a session that sends requests as they are written. It adds no header, and no parameter that the server needs.
 func (s *Session) WithoutDefaults() *Session {
 	plain := *s
 	plain.omitsDefaults = true
@@ -20,21 +18,15 @@ func (s *Session) WithoutType() *Session {
 	return &plain
 }
 
-// withDefaults completes a naming request for a target that lacks the defaults of Nacos. Official clients always name the namespace,
-// the group and the type of an instance.
+// withDefaults returns a request in the form that the run has found for its server.
 func (s *Session) withDefaults(r api.Request) api.Request {
-	if s.target.DefaultNamespace == "" || s.omitsDefaults || !strings.Contains(r.Path, "/ns/") {
+	if s.omitsDefaults {
 		return r
 	}
-	lacks := func(name string) bool { return !r.Query.Has(name) && !r.Form.Has(name) }
-	if lacks("namespaceId") {
-		r = r.With("namespaceId", s.target.DefaultNamespace)
+
+	complete := s.target.Complete(r)
+	if s.omitsType && !r.Query.Has("ephemeral") {
+		return complete.Without("ephemeral")
 	}
-	if lacks("groupName") && !strings.Contains(r.Query.Get("serviceName"), "@@") {
-		r = r.With("groupName", s.target.DefaultGroup)
-	}
-	if lacks("ephemeral") && !s.omitsType && strings.HasSuffix(r.Path, "/instance") {
-		r = r.With("ephemeral", "true")
-	}
-	return r
+	return complete
 }

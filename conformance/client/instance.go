@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -55,8 +56,10 @@ type Registrar interface {
 
 // Register registers the instance. It is deregistered when the scenario has ended.
 func (s *Session) Register(name string, i api.Instance) api.Answer {
-	s.deregisterAtEnd(i)
-	return s.Send(name, s.API.Register(i))
+	if version := s.wayFor(api.Register); version != api.GRPC { // there the instance ends with its connection
+		s.Over(version).deregisterAtEnd(i)
+	}
+	return s.changeInstance(name, i, func(v *api.Version) api.Request { return v.Register(i) })
 }
 
 // RegisterAs registers with any parameters, and deregisters with them when the scenario has ended.
@@ -76,7 +79,7 @@ func (s *Session) deregisterAtEnd(i api.Instance) {
 
 // Deregister deregisters the instance.
 func (s *Session) Deregister(name string, i api.Instance) api.Answer {
-	return s.Send(name, s.API.Deregister(i))
+	return s.changeInstance(name, i, func(v *api.Version) api.Request { return v.Deregister(i) })
 }
 
 // Update changes the weight of the instance, whether it is enabled, and its metadata.
@@ -104,12 +107,12 @@ func (s *Session) FullBeat(name string, i api.Instance, change map[string]any) a
 
 // List reads the instances of the service, including unhealthy ones.
 func (s *Session) List(name string, service api.Service, clusters ...string) api.Answer {
-	return s.Send(name, s.API.ListInstances(service, clusters...))
+	return s.listInstances(reports.KindRequest, name, service, clusters)
 }
 
 // SampleList is List as one sample of the series "list".
 func (s *Session) SampleList(service api.Service, clusters ...string) api.Answer {
-	return s.Sample("list", s.API.ListInstances(service, clusters...))
+	return s.listInstances(reports.KindSample, "list", service, clusters)
 }
 
 // SampleDetail reads one instance as one sample of the series "detail".

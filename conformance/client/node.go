@@ -23,6 +23,7 @@ func (s *Session) Nodes() []*Session {
 			own := *target
 			own.Dial = s.target.Dial
 			own.Undo = s.target.Undo
+			own.Ways = s.target.Ways
 			node := *s
 			node.target = &own
 			node.http = wire.NewHTTPClient(own.HTTPOptions())

@@ -61,9 +61,9 @@ type rehearsal struct {
 	cleanup time.Duration // how long undoing takes
 }
 
-// need adds the feature of a step to the plan. Features of administrators are optional.
-func (r *rehearsal) need(step, feature string) {
-	if api.IsAdmin(feature) {
+// need adds the feature of a step to the plan. Features of administrators are optional, and in a session of SetUp all of HTTP is.
+func (r *rehearsal) need(step, feature string, isSetUp bool) {
+	if api.IsAdmin(feature) || (isSetUp && feature != FeatureSetUp) {
 		r.plan.Optional[step] = feature
 		return
 	}

@@ -37,6 +37,7 @@ type Session struct {
 	isNode bool // see Nodes
 
 	omitsDefaults, omitsType bool
+	isSetUp                  bool // see SetUp
 }
 
 // state is shared by the sessions of one scenario.
@@ -53,11 +54,12 @@ type state struct {
 	cleanup    []func(ctx context.Context)
 	cleaned    map[string]bool
 	changes    []change
-	accepted   map[string]bool // by path: false if the server has forbidden all writes
-	values     []string        // the texts of RecordValue
-	port       int             // the last one of nextPort
-	unanswered int             // requests in a row
-	unmet      error           // the prerequisite that ended the scenario
+	accepted   map[string]bool        // by path: false if the server has forbidden all writes
+	values     []string               // the texts of RecordValue
+	port       int                    // the last one of nextPort
+	unanswered int                    // requests in a row
+	standIns   map[string]*Connection // see standIn
+	unmet      error                  // the prerequisite that ended the scenario
 
 	waitedInVain atomic.Bool // see AwaitVisible
 	missedAnswer atomic.Bool // of any request, which the server may still carry out
@@ -85,6 +87,7 @@ func Run(ctx context.Context, target *fixtures.Target, rec *engine.Recorder, ver
 func (s *Session) Over(version *api.Version) *Session {
 	other := *s
 	other.API = version
+	other.isSetUp = false
 	return &other
 }
 
@@ -255,7 +258,7 @@ func (s *Session) do(ctx context.Context, name string, r api.Request) wire.HTTPE
 	x := wire.HTTPExchange{Method: r.Method, URL: r.Path, Err: notSent, Sent: now, Received: now}
 	switch {
 	case s.rehearsal != nil:
-		s.rehearsal.need(name, r.Feature)
+		s.rehearsal.need(name, r.Feature, s.isSetUp)
 		s.rehearsal.send(r)
 	case !s.isUnresponsive():
 		x = s.http.Do(ctx, s.withDefaults(r).HTTPRequest)

@@ -128,6 +128,10 @@ func (d diagnosis) missingIn(step Answer) (reports.Deviation, bool) {
 		return reports.Deviation{}, false
 	}
 	if d.lacksRoute(step) {
+		if !d.mayHaveCaused(step) {
+			return reports.Deviation{}, false
+		}
+
 		found := missingRoute(step)
 		found.FurtherRoutes = d.missingRoutesBeside(found.Route)
 		found.Blocks = true

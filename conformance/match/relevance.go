@@ -30,6 +30,14 @@ func (d diagnosis) prepares(step Answer) bool {
 	return (step.isWrite() || isLastOfWait) && d.concernsExamined(step)
 }
 
+// mayHaveCaused is false for a read that the failed assertion has not looked at. A read changes nothing, so the evidence of that
+// assertion stands, whatever has become of the read.
+func (d diagnosis) mayHaveCaused(step Answer) bool {
+	isOfEvidence := step.Event.Name == d.examined.Event.Name || slices.Contains(d.Result.Evidence, step.Event.Ref())
+	hasOwnEvidence := d.Result.Verdict == reports.Fail && d.examined.Event.Name != "" && !d.awaitsMessage()
+	return step.isWrite() || isOfEvidence || !hasOwnEvidence
+}
+
 // isRequired reports whether a check of the scenario requires this outcome of the step.
 func (d diagnosis) isRequired(step Answer, o outcome) bool {
 	return slices.ContainsFunc(d.Neighbours, func(a engine.Asserted) bool {

@@ -112,7 +112,8 @@ func (a *ResponseMatcher) WithStatus(status int) *ResponseMatcher {
 		a.wants = success
 	}
 	return a.require(func(x Answer) verdict {
-		if x.Status == status {
+		isOtherWay := status == http.StatusOK && x.API == api.GRPC && x.Acknowledged() // of a set-up
+		if x.Status == status || isOtherWay {
 			return ok()
 		}
 		return wrong(WrongStatus, "%q got %s, expected status %d", a.step, x.summary(), status)

@@ -16,7 +16,7 @@ import (
 func (a *ResponseMatcher) Succeeding() *ResponseMatcher {
 	a.WithStatus(http.StatusOK)
 	a.tests = append(a.tests, func(h engine.History, x Answer) verdict {
-		if x.API.Accepts(x.Answer) {
+		if x.API.Accepts(x.Answer) || (x.API == api.GRPC && x.Acknowledged()) {
 			return ok()
 		}
 		if isLeftToAnotherCheck(h, x) && meansSuccess(h, x) {

@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/internal/checkid"
+	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -23,6 +24,7 @@ type Check struct {
 	requirement, variant string
 	verify               func(g gomega.Gomega, h engine.History)
 	versions             []*api.Version
+	needsHTTP            bool
 }
 
 // NewCheck returns a check of a requirement of the area. A requirement with several checks in one scenario gives each a
@@ -47,6 +49,20 @@ func Expect(name string, expectations ...types.GomegaMatcher) Check {
 // Over limits the check to some versions of the API.
 func (c Check) Over(versions []*api.Version) Check {
 	c.versions = versions
+	return c
+}
+
+// ListingOverHTTP is for a check about both transports in a scenario of client.Session.SetUp. The check is untestable if a step of that
+// name has had to use gRPC.
+func (c Check) ListingOverHTTP(step string) Check {
+	verify := c.verify
+	c.needsHTTP = true
+	c.verify = func(g gomega.Gomega, h engine.History) {
+		if e, isRecorded := h.Named(step).First(); isRecorded && match.Read(e).API == api.GRPC {
+			h.Decide(reports.Untestable, "prerequisite", "a list of instances over HTTP is needed")
+		}
+		verify(g, h)
+	}
 	return c
 }
 

@@ -114,6 +114,9 @@ func (s Scenario) checksOver(version *api.Version, area string, plan client.Plan
 	for _, c := range s.Checks {
 		if check, exists := c.over(version, area, len(s.APIs) > 1); exists {
 			check.Features = optionalFeatures(plan, check, history)
+			if c.needsHTTP {
+				check.Features = append(check.Features, fixtures.HTTP)
+			}
 			checks = append(checks, check)
 		}
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // FileName is the name of a baseline in the directory of its run.
@@ -39,6 +40,8 @@ type File struct {
 	Target reports.Target `json:"target"`
 	// Rules say how the answers were read. Files up to release 0.7.0 lack them.
 	Rules Rules `json:"rules"`
+	// Ways say how the requests were made. Files up to release 0.8.0 lack them.
+	Ways api.Ways `json:"ways,omitzero"`
 	// Line is the release line that the server was tested against.
 	Line      string            `json:"line"`
 	Start     time.Time         `json:"start"`

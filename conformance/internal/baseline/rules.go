@@ -14,9 +14,10 @@ type edition int
 const (
 	edition1 edition = 1 + iota // release 0.6.0
 	edition2                    // release 0.7.0
-	edition3
+	edition3                    // release 0.8.0
+	edition4                    // has the masks of edition3, and File.Ways, which an earlier release would ignore
 
-	currentEdition = edition3
+	currentEdition = edition4
 )
 
 // Rules choose the masks of a baseline. A later run reads and compares by the same rules, so that a new release of nacos-tck fails

@@ -13,7 +13,7 @@ func (f *File) Statements(marked []Varying) (all []reports.Statement) {
 	if f.Rules.Edition < currentEdition {
 		all = append(all, reports.Statement{
 			Topic: "earlier-rules", Kind: reports.StatementSummary,
-			Text: "The baseline has the rules of an earlier nacos-tck. To renew them, test a good build with --out and without --baseline.",
+			Text: "The baseline has the rules and the requests of an earlier nacos-tck. To renew them, test a good build with --out and without --baseline.",
 		})
 	}
 

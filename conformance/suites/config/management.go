@@ -186,7 +186,7 @@ func transfer(v *api.Version) scenario {
 			clone := s.NewConfig("copy")
 			config.Namespace = s.NewNamespace("transfer")
 			clone.Namespace = config.Namespace
-			s.CreateNamespace("create", config.Namespace)
+			s.PrepareNamespace("create", config.Namespace)
 			c.PublishWith("publish", config, api.Publication{Content: difficultText, Type: "yaml", Description: "kept", Tags: "x,y"})
 			c.Await("published", config, difficultText)
 			s.DeleteConfigAtEnd(clone)

@@ -16,6 +16,7 @@ func acknowledging() scenario {
 		Description: "A gRPC client subscribes a service that changes every 9 s. It acknowledges the pushes and sends nothing else.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			service := s.NewService("acknowledged")
 			c := s.Connect("a")
 			c.Subscribe("subscribe", service, true)

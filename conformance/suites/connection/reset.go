@@ -21,6 +21,7 @@ func reset() scenario {
 		Description: "An administrator asks a gRPC client to reconnect. The client agrees, but keeps its connection.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			i := s.NewInstance(s.NewServiceIn("public", "reset"))
 			c := s.Connect("a")
 			c.Register("register", i)

@@ -20,6 +20,7 @@ func silent() scenario {
 		Description: "A gRPC client with instances in two services falls silent without closing its connection, as if its process were paused. Another connection registers one of the instances again. Half a minute later the first client resumes.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			i := s.NewInstance(s.NewServiceIn("public", "silent"))
 			again := s.NewInstanceAs("registered-again", s.NewServiceIn("public", "registered-again"))
 			a := s.Connect("a")

@@ -135,6 +135,7 @@ func instancesOverGRPC() scenario {
 		Description: "A service has an instance without weight, an unhealthy and a disabled one in a cluster, and one in another cluster. It is queried over gRPC by cluster and by health.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			service := s.NewServiceIn("public", "queried")
 			register(s, service)
 			c := s.Connect("a")

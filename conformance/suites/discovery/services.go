@@ -70,6 +70,7 @@ func servicesOverGRPC() scenario {
 		Description: "The names of three services are read over gRPC in pages of two, and all at once with a selector that matches none.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			service := registerThree(s)
 			c := s.Connect("a")
 			list := wire.ServiceListRequest{Request: wire.NewRequest(wire.ModuleNaming), ServiceRef: service.Ref(), PageSize: 2}

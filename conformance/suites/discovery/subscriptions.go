@@ -20,6 +20,7 @@ func subscriptions() scenario {
 		Description: "A gRPC connection subscribes one of two clusters. An instance of each registers, then the one of the subscribed cluster is disabled and enabled again.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			service := s.NewServiceIn("public", "subscribed")
 			first := s.NewInstanceAs("first", service).With("clusterName", "one")
 			elsewhere := s.NewInstanceAs("elsewhere", service).With("clusterName", "two")
@@ -71,6 +72,7 @@ func subscribers() scenario {
 		Description: "Two gRPC connections subscribe a service, and one of them ends its subscription. The subscribers are listed before and after, at once and in pages of one.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			service := s.NewServiceIn("public", "followed")
 			s.Register("register", s.NewInstance(service))
 			a, b := s.Connect("a"), s.Dial("b")

@@ -18,6 +18,7 @@ func watch() scenario {
 		Description: "A gRPC connection watches the services of a group, which has one. Another one gets an instance and loses it.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			first := s.NewInstanceAs("first-instance", s.NewServiceIn("public", "watched"))
 			s.RecordValue("first", first.Service.Name)
 			second := s.NewInstanceAs("second-instance", first.Service)

@@ -30,7 +30,7 @@ func httpChecks() scenario {
 		Run: func(s *client.Session) {
 			s.NeedAdministrator()
 			service := s.NewServiceIn("", "http-checks")
-			s.CreateService(exact.Prepare, service, nil)
+			s.PrepareService(exact.Prepare, service, nil)
 			s.Send(exact.Prepare, s.API.UpdateCluster(service, api.DefaultCluster, api.HealthChecks{Checker: `{"type":"HTTP","path":"/"}`}))
 			ok := s.NewEndpoint("ok")
 			empty := s.NewEndpoint("empty")

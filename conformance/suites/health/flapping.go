@@ -34,7 +34,7 @@ func flapping() scenario {
 		APIs:        suites.AnyHTTP,
 		Run: func(s *client.Session) {
 			service := s.NewServiceIn("", "flapping")
-			s.CreateService("create", service, nil)
+			s.PrepareService("create", service, nil)
 			configure(s, "settings", service, api.HealthChecks{Checker: `{"type":"HTTP","path":"/health"}`})
 			healthy := s.NewEndpoint("healthy")
 			unhealthy := s.NewEndpoint("unhealthy")

@@ -23,7 +23,7 @@ func scope() scenario {
 			open := s.NewEndpoint("open")
 			closed := s.NewEndpoint("closed")
 			open.Open(nil)
-			s.CreateService("create", service, nil)
+			s.PrepareService("create", service, nil)
 			s.Send("settings", s.API.UpdateCluster(service, "other", api.HealthChecks{Checker: checkNothing}))
 			s.Register("register-open", open.Instance(service))
 			s.Register("register-closed", closed.Instance(service).With("weight", "2").With("metadata", `{"a":"1"}`))

@@ -42,7 +42,7 @@ func web() scenario {
 		APIs: suites.AnyHTTP,
 		Run: func(s *client.Session) {
 			service := s.NewServiceIn("", "http")
-			s.CreateService("create", service, nil)
+			s.PrepareService("create", service, nil)
 			configure(s, "settings", service, api.HealthChecks{
 				Checker: `{"type":"HTTP","path":"/health?tck=1","headers":"x-tck:yes|x-other:2","expectedResponseCode":204}`,
 			})
@@ -101,7 +101,7 @@ func database() scenario {
 			other := s.NewEndpoint("other")
 			instance.Open(nil)
 			other.Open(nil)
-			s.CreateService("create", service, nil)
+			s.PrepareService("create", service, nil)
 			configure(s, "settings", service, api.HealthChecks{Checker: `{"type":"MYSQL","user":"u","pwd":"p","cmd":"select 1"}`, Port: other.Port()})
 			s.Register("register", instance.Instance(service))
 			s.RequireContact(watch(s, firstCheck+time.Second, service, instance), instance, other)

@@ -45,7 +45,7 @@ func exemptService() scenario {
 		APIs:        []*api.Version{api.V2, api.V3},
 		Run: func(s *client.Session) {
 			i := s.NewInstanceAs("served", s.NewService("exempt"))
-			s.CreateService("create", i.Service, map[string]string{"ephemeral": "true", "metadata": exemption})
+			s.PrepareService("create", i.Service, map[string]string{"ephemeral": "true", "metadata": exemption})
 			s.Register("register-served", i)
 			watch(s, i.Service, time.Second, removalSeen)
 		},

@@ -17,6 +17,7 @@ func neverBeating() scenario {
 		Description: "Three connections register an instance each: a plain one, one with timeouts of 1 s, an unhealthy one. A light beat is sent for the first.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			plain := s.NewInstanceAs("plain", s.NewService("connected"))
 			timed := s.NewInstanceAs("timed", plain.Service).With("metadata", timeouts("500", "1000", "2000"))
 			ill := s.NewInstanceAs("ill", plain.Service).With("healthy", "false")

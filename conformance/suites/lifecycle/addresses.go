@@ -18,6 +18,7 @@ func otherAddresses() scenario {
 		Description: "gRPC connections register an IPv6 address and a host name.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			service := s.NewService("addresses")
 			register := func(name, host string) api.Instance {
 				i := api.Instance{Service: service, IP: host, Port: 8080}

@@ -16,6 +16,7 @@ func connectionClosed() scenario {
 		Description: "A gRPC connection with an instance and a subscription is closed; it is read over a second connection and over HTTP.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			i := s.NewInstance(s.NewServiceIn("public", "closed"))
 			watched := s.NewServiceIn("public", "watched")
 			a := s.Connect("a")
@@ -37,7 +38,7 @@ func connectionClosed() scenario {
 		},
 		Checks: []suites.Check{
 			expect("connection-close-removes.query", match.Disappear().Since("a.closed").In("b.query")),
-			expect("connection-close-removes.list", match.Disappear().Since("a.closed").In("list")),
+			expect("connection-close-removes.list", match.Disappear().Since("a.closed").In("list")).ListingOverHTTP("list"),
 			expect("connection-close-pushed", match.ReceiveMessage("b.push").Since("a.closed").Where("without the instance", empty)),
 			expect("connection-close-unsubscribes",
 				match.ReceiveMessage("subscribers").Since("a.subscribe").Within(engine.Window{Until: client.VisibleWithin()}).
@@ -70,6 +71,7 @@ func halfClosed() scenario {
 		Description: "A gRPC client ends its half of the stream and continues with health checks on the same connection for eight seconds.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			i := s.NewInstance(s.NewServiceIn("public", "half-closed"))
 			c := s.Connect("a")
 			c.Register("register", i)

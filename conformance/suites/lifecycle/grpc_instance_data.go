@@ -136,6 +136,7 @@ func closedWithAll() scenario {
 		Description: "A gRPC connection with single instances in two services and a batch in a third one is closed.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			one := s.NewInstanceAs("one", s.NewServiceIn("public", "one"))
 			two := s.NewInstanceAs("two", s.NewServiceIn("public", "two"))
 			three := s.NewInstanceAs("three", s.NewServiceIn("public", "three"))

@@ -1,8 +1,6 @@
 package lifecycle
 
 import (
-	"net/http"
-
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
@@ -17,7 +15,7 @@ func untilListed(s *client.Session, i api.Instance) {
 
 // showsOrIsClosed reports whether there is no reason to repeat a read for administrators, which some servers do not serve.
 func showsOrIsClosed(a api.Answer, i api.Instance) bool {
-	return a.State(i.Address()).IsPresent() || a.Status == http.StatusGone || a.IsForbidden()
+	return a.State(i.Address()).IsPresent() || a.LacksRoute() || a.IsForbidden()
 }
 
 // untilGone reads the instances of the service until the instance is not among them.

@@ -82,6 +82,7 @@ func namespaceOverGRPC() scenario {
 		Description: "An instance is registered over gRPC in the namespace with an empty name, and read there and in public.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			i := s.NewInstance(s.NewService("literal"))
 			c := s.Connect("a")
 			nowhere := i.Service.Ref()

@@ -16,6 +16,7 @@ func keptAlive() scenario {
 		Description: "A gRPC client sends a health check every five seconds and no beat; its instance has short beat timeouts.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			i := s.NewInstance(s.NewServiceIn("public", "kept-alive")).With("metadata",
 				`{"preserved.heart.beat.interval":"1000","preserved.heart.beat.timeout":"3000","preserved.ip.delete.timeout":"6000"}`)
 			c := s.Connect("a")

@@ -42,7 +42,7 @@ func occupiedServices() scenario {
 					start := s.Now()
 					for n := range services {
 						s.SleepUntil(start, time.Duration(n)*apart)
-						s.CreateService(fmt.Sprint("create-", n), in(fmt.Sprint("empty-", n)), nil)
+						s.PrepareService(fmt.Sprint("create-", n), in(fmt.Sprint("empty-", n)), nil)
 					}
 				},
 				func() { s.Repeat(5*time.Second, cleaned, func() { s.Beat("beat", disabled) }) },

@@ -116,6 +116,7 @@ func batch() scenario {
 		Description: "A gRPC connection registers two instances of a service as a batch, then one, a single one, two again, and none, and at last three with different data.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			service := s.NewServiceIn("public", "batch")
 			one := s.NewInstanceAs("one", service)
 			two := s.NewInstanceAs("two", service)

@@ -84,6 +84,7 @@ func registrationOverGRPC() scenario {
 		Description: "An unknown service is queried, then two gRPC connections register an instance each, and it is read over gRPC and HTTP until the second shows.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			i := s.NewInstance(s.NewServiceIn("public", "registration"))
 			s.RecordValue("grouped", i.Service.Grouped())
 			first := s.NewInstanceAs("first", i.Service)
@@ -106,7 +107,7 @@ func registrationOverGRPC() scenario {
 		},
 		Checks: []suites.Check{
 			expect("registration-visible.grpc-query", match.Appear().Since("a.register").In("a.query")),
-			expect("registration-visible.grpc-list", match.Appear().Since("a.register").In("list")),
+			expect("registration-visible.grpc-list", match.Appear().Since("a.register").In("list")).ListingOverHTTP("list"),
 			expect("registration-creates-service", match.Appear("service").Since("b.register").In("a.services")),
 			check("registration-answer", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(doneOverGRPC("a.register", "InstanceResponse"))

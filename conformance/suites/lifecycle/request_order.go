@@ -28,6 +28,7 @@ func requestOrderOverGRPC() scenario {
 		Description: quickRequests,
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			sendQuickly(s, s.NewService("stopped"), s.NewService("restarted"), s.Connect("a"))
 		},
 		Checks: []suites.Check{check("requests-in-order", lastRequestWins)},

@@ -18,6 +18,7 @@ func severalServices() scenario {
 		Description: "A gRPC connection registers one address in two services and subscribes both. It deregisters from the first and unsubscribes the second. Another subscriber disconnects, and an instance registers in the first.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			first := s.NewInstance(s.NewService("first"))
 			second := first
 			second.Service = s.NewService("second")

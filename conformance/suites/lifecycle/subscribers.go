@@ -18,6 +18,7 @@ func manySubscriptions() scenario {
 		Description: "Two gRPC connections subscribe a service and one of them another one too; a third one subscribes services of the same name in another group and another namespace; instances are registered and deregistered over HTTP.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			i := s.NewInstance(s.NewServiceIn("public", "followed"))
 			other := s.NewInstanceAs("other", s.CleanUpAfter(api.Service{Namespace: "public", Group: i.Service.Group, Name: s.Name("also-followed")}))
 			s.RecordValue("group", i.Service.Group)

@@ -20,6 +20,7 @@ func subscription() scenario {
 		Description: "A gRPC connection subscribes to an unknown service; an instance is registered and deregistered over HTTP; then the subscription ends.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			i := s.NewInstance(s.NewServiceIn("public", "subscribed"))
 			c := s.Connect("a")
 			c.Subscribe("subscribe", i.Service, true)

@@ -41,7 +41,7 @@ func persistent() scenario {
 	return returning("persistent", suites.AnyHTTP, "It is persistent, deregisters and registers again.",
 		func(s *client.Session, i api.Instance, update func(api.Instance)) (client.Registrar, api.Instance) {
 			i = i.With("ephemeral", "false")
-			s.CreateService("create", i.Service, nil)
+			s.PrepareService("create", i.Service, nil)
 			s.Send("unchecked", s.API.UpdateCluster(i.Service, api.DefaultCluster, api.HealthChecks{Checker: `{"type":"NONE"}`}))
 			s.Register("register", i)
 			update(i)

@@ -113,7 +113,7 @@ func isolation(v *api.Version) scenario {
 			instances := map[string]api.Instance{}
 			for _, name := range namespaces {
 				config.Namespace = s.NewNamespace(name)
-				admin.CreateNamespace("create", config.Namespace)
+				admin.PrepareNamespace("create", config.Namespace)
 				configs.Put(name, config, name)
 				i := s.NewInstanceAs(name+"-instance", s.CleanUpAfter(api.Service{Namespace: config.Namespace, Name: s.Name("service")}))
 				instances[name] = i

@@ -86,6 +86,7 @@ func pushesOffOverGRPC() scenario {
 		APIs:        suites.GRPC,
 		Class:       engine.Exclusive,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			service := s.NewServiceIn("public", "silent")
 			first := s.NewInstanceAs("first", service)
 			second := s.NewInstanceAs("second", service)

@@ -101,6 +101,7 @@ func queries() scenario {
 		Description: "A service has clusters with healthy, unhealthy and disabled instances. " + thresholds,
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			service := s.NewServiceIn("public", "queried")
 			c := s.Connect("a")
 			read(s, service,

@@ -59,7 +59,7 @@ func persistent() scenario {
 		APIs:        suites.AnyHTTP,
 		Run: func(s *client.Session) {
 			service := s.NewService("persistent")
-			s.CreateService("create", service, map[string]string{"protectThreshold": "0.6"})
+			s.PrepareService("create", service, map[string]string{"protectThreshold": "0.6"})
 			s.Send("unchecked", s.API.UpdateCluster(service, api.DefaultCluster, api.HealthChecks{Checker: `{"type":"NONE"}`}))
 			healthy := s.NewInstanceAs("healthy", service).With("ephemeral", "false")
 			s.Register("register", healthy)

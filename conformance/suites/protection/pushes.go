@@ -18,6 +18,7 @@ func pushes() scenario {
 		Description: "A gRPC connection subscribes a service with a healthy instance. The protection threshold is set to 0.5, then an unhealthy instance registers.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			healthy := s.NewInstanceAs("healthy", s.NewServiceIn("public", "pushed"))
 			unhealthy := s.NewInstanceAs("unhealthy", healthy.Service).With("healthy", "false")
 			s.Register("register", healthy)

@@ -24,6 +24,7 @@ func changes(t transport) scenario {
 		Description: "A client subscribes a service with an instance. At once, two others register and the first one deregisters. Then one registers with other metadata five times a second, and at last twice in a row.",
 		APIs:        t.apis,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			first := s.NewInstanceAs("first", s.NewServiceIn("public", "changing"))
 			second := s.NewInstance(first.Service)
 			third := s.NewInstanceAs("third", first.Service)

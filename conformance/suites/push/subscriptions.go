@@ -55,6 +55,7 @@ func clusters() scenario {
 		Description: "A gRPC connection subscribes a cluster of a service, then another one instead. An instance registers in each, the second one again without a change. Then the connection unsubscribes twice, subscribes again and registers an instance itself.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			service := s.NewServiceIn("public", "clusters")
 			second := s.NewInstanceAs("two", service).With("clusterName", "two")
 			a := s.Connect("a")

@@ -23,6 +23,7 @@ func unacknowledged() scenario {
 		Description: "Two gRPC connections subscribe a service, whose instance registers twice, the second time with other metadata. One of them acknowledges the pushes, the other does not respond. A third connection rejects a push for another service.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			i := s.NewInstance(s.NewServiceIn("public", "unacknowledged"))
 			other := s.NewInstanceAs("other", s.NewServiceIn("public", "rejected"))
 			responding := s.Connect("responding")

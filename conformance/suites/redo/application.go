@@ -26,6 +26,7 @@ func application(way string, class engine.Class, description string, disturb fun
 		APIs:        suites.GRPC,
 		Class:       class,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			i := s.NewInstance(s.NewServiceIn("public", "application"))
 			other := s.NewInstanceAs("other", s.NewServiceIn("public", "followed"))
 			a := s.StartApplication("app")

@@ -67,6 +67,7 @@ func batch() scenario {
 		Description: "The connection of a gRPC client with a batch of two instances is lost. The client restores the batch on a new one.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			one := s.NewInstanceAs("one", s.NewServiceIn("public", "batch"))
 			two := s.NewInstanceAs("two", one.Service)
 			old := s.Connect("old")
@@ -97,6 +98,7 @@ func restore(way string, class engine.Class, description string, reconnect recon
 		APIs:        suites.GRPC,
 		Class:       class,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			i := s.NewInstance(s.NewServiceIn("public", "restored"))
 			other := s.NewInstanceAs("other", s.NewServiceIn("public", "subscribed"))
 			old := s.Connect("old")

@@ -28,6 +28,7 @@ func longList() scenario {
 		Description: "A gRPC connection subscribes a service and registers a batch of " + all + " with one IP address.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			service := s.NewService("long")
 			batch := slices.Repeat([]api.Instance{s.NewInstance(service)}, count)
 			for n := range batch {
@@ -42,7 +43,7 @@ func longList() scenario {
 		},
 		Checks: []suites.Check{
 			suites.Expect("long-list.grpc-query", match.HaveResponse("a.query").Satisfying(all, complete)),
-			suites.Expect("long-list.grpc-list", match.HaveResponse("list").Satisfying(all, complete)),
+			suites.Expect("long-list.grpc-list", match.HaveResponse("list").Satisfying(all, complete)).ListingOverHTTP("list"),
 			suites.Expect("long-list-pushed", match.ReceiveMessage("a.push").Since("a.register").Where("with "+all, complete)),
 		},
 	}

@@ -27,7 +27,7 @@ func namesOverGRPC() scenario {
 		ID:          "selection.names.grpc",
 		Description: similarNames,
 		APIs:        suites.GRPC,
-		Run:         func(s *client.Session) { readSimilarNames(s, s.Connect("a").Query) },
+		Run:         func(s *client.Session) { readSimilarNames(s.SetUp(), s.Connect("a").Query) },
 		Checks:      nameChecks("a."),
 	}
 }

@@ -18,6 +18,7 @@ func subscribers() scenario {
 		Description: "A cluster has a healthy, an unhealthy and a disabled instance. One gRPC connection subscribes it, another one two other clusters. An instance registers in each cluster.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			service := s.NewService("subscribed")
 			in := func(cluster, name string) api.Instance {
 				return s.NewInstanceAs(name, service).With("clusterName", cluster)

@@ -23,7 +23,7 @@ func recreated() scenario {
 		APIs:        suites.HTTP,
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewServiceIn("", "recreated"))
-			s.CreateService("create", i.Service, map[string]string{"protectThreshold": "0.5", "metadata": `{"a":"1"}`})
+			s.PrepareService("create", i.Service, map[string]string{"protectThreshold": "0.5", "metadata": `{"a":"1"}`})
 			s.AwaitVisible(until.Threshold(s, i.Service, 0.5))
 			s.Send("created", s.API.GetService(i.Service))
 			s.DeleteService("delete", i.Service, client.VisibleWithin())
@@ -49,8 +49,9 @@ func subscribed() scenario {
 		Description: "A gRPC connection subscribes a service. The service is deleted, then an instance registers in it.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
+			s = s.SetUp()
 			i := s.NewInstance(s.NewServiceIn("public", "subscribed"))
-			s.CreateService("create", i.Service, nil)
+			s.PrepareService("create", i.Service, nil)
 			c := s.Connect("a")
 			c.Subscribe("subscribe", i.Service, true)
 			s.WaitOutVisibilityLimit() // the push for the subscription must come before the deletion

@@ -1,0 +1,124 @@
+package conformance
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
+	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/internal/ways"
+	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// runWays has the ways of a run, and what is needed to find them again.
+type runWays struct {
+	used api.Ways
+	// lost are the ways of the baseline that have not worked at the start of the run.
+	lost    []api.Way
+	options ways.Options
+}
+
+// findWays returns the ways for a main run. With a baseline they are the ways of the baseline, so that both builds get the same requests.
+func findWays(ctx context.Context, env environment, o Options, plan *engine.Plan[*fixtures.Target], d deployment) *runWays {
+	w := &runWays{options: allowedWrites(env, o, plan, d)}
+	if o.Baseline == nil {
+		w.used = w.find(ctx, env)
+		return w
+	}
+
+	w.used = o.Baseline.file.Ways
+	w.options.Form = &w.used.Form
+	if len(w.used.Tried) > 0 { // a baseline up to release 0.8.0 has none
+		w.lost = w.used.LostIn(w.find(ctx, env))
+	}
+	return w
+}
+
+func (w *runWays) find(ctx context.Context, env environment) api.Ways {
+	o := w.options
+	o.Has = env.has
+	return ways.Find(ctx, env.withAPI(env.Target()), o)
+}
+
+// allowedWrites returns the kinds of writes that the run makes anyway.
+func allowedWrites(env environment, o Options, plan *engine.Plan[*fixtures.Target], d deployment) ways.Options {
+	var labels []string
+	var hasSweep, hasNamespaces bool
+	for _, c := range plan.Record().Checks {
+		if c.Applies && c.NotRun == "" {
+			labels = append(labels, c.Labels...)
+			hasSweep = hasSweep || c.Area == sweep.Area
+			hasNamespaces = hasNamespaces || strings.HasPrefix(c.ID, "namespace.") || strings.HasPrefix(c.ID, "config.")
+		}
+	}
+
+	made, _ := plan.Writes()
+	_, isForbidden := d.risks.forbidden(o)[string(harm.PersistentNaming)]
+	mode := env.Target().Settings.FunctionMode
+	hasNaming := mode != "config" && !env.forbidsInstances
+
+	return ways.Options{
+		Instances:  hasNaming,
+		Services:   hasNaming && !isForbidden && (slices.Contains(made, string(harm.PersistentNaming)) || (hasSweep && env.IsDisposable())),
+		Configs:    mode != "naming" && slices.Contains(labels, suites.LabelHistory),
+		Namespaces: hasNamespaces && slices.Contains(labels, suites.LabelHistory),
+	}
+}
+
+// subjects has the requirement whose checks report the loss of a way, by its task.
+var subjects = map[api.Task]string{
+	api.Register:        "naming.lifecycle.registration-answer",
+	api.ListInstances:   "naming.lifecycle.unknown-service-empty",
+	api.Publish:         "config.published",
+	api.ReadConfig:      "config.content-kept",
+	api.CreateService:   "naming.lifecycle.service-create",
+	api.CreateNamespace: "namespace.created",
+}
+
+// lostWays returns a change for each way of the baseline that the tested build lacks again, after all its scenarios have ended. It
+// counts whatever the run has selected.
+func (c *confirmation) lostWays(ctx context.Context) (changes []reports.Difference) {
+	w := c.options.ways
+	if len(w.lost) == 0 {
+		return nil
+	}
+
+	lost := w.lost
+	c.newSide.open(ctx)
+	if c.newSide.err == nil {
+		again := w.findAndCleanUp(ctx, c.newSide)
+		lost = slices.DeleteFunc(slices.Clone(lost), func(way api.Way) bool { return again.Works(way.Task, way.Name) })
+	}
+
+	for _, way := range lost {
+		changes = append(changes, reports.Difference{
+			Case: fmt.Sprintf("way/%s.%s", way.Task, way.Name), Check: checkFor(way, c.log.Plan), Kind: reports.ChangedBehaviour,
+			Cause: "The server no longer lets a client " + ways.Describe(way), Detail: way.Problem, Value: "lost",
+		})
+	}
+	return changes
+}
+
+func (w *runWays) findAndCleanUp(ctx context.Context, s *side) api.Ways {
+	cleaner := fixtures.NewCleaner(ctx, 0, s.source.Target().All()...)
+	defer func() { s.noteCleanup(cleaner.Finish()) }()
+
+	return w.find(ctx, newEnvironment(s.source, nil))
+}
+
+// checkFor prefers the check for the version of the way.
+func checkFor(way api.Way, plan reports.Plan) (id string) {
+	for _, c := range plan.Checks {
+		isOfVersion := c.ID == c.Requirement+"."+way.Name
+		if c.Requirement == subjects[way.Task] && (id == "" || isOfVersion) {
+			id = c.ID
+		}
+	}
+	return id
+}

@@ -1,0 +1,56 @@
+package ways
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// findServices returns the ways to create a service.
+func (f *finder) findServices(ctx context.Context) []api.Way {
+	if !f.Services {
+		return nil
+	}
+
+	return f.findCreations(ctx, api.CreateService, "service", func(v *api.Version, name string) (creation, deletion api.Request) {
+		service := api.Service{Name: name}
+		return v.CreateService(service, nil), v.DeleteService(service)
+	})
+}
+
+// findNamespaces returns the ways to create a namespace.
+func (f *finder) findNamespaces(ctx context.Context) []api.Way {
+	if !f.Namespaces {
+		return nil
+	}
+
+	return f.findCreations(ctx, api.CreateNamespace, "namespace", func(v *api.Version, name string) (creation, deletion api.Request) {
+		return v.CreateNamespace(name), v.DeleteNamespace(name)
+	})
+}
+
+// requestsFor returns the requests for an item with a name.
+type requestsFor func(v *api.Version, name string) (creation, deletion api.Request)
+
+// findCreations ends with api.Implicit, which needs no request of its own.
+func (f *finder) findCreations(ctx context.Context, task api.Task, item string, requests requestsFor) []api.Way {
+	tried := sideBySide(f.versions(forAdministrators), func(v *api.Version) []api.Way {
+		creation, deletion := requests(v, fmt.Sprintf("tck-ways-%s-%s", v.Name, f.id))
+		entry := f.undoAtEnd(fmt.Sprintf("delete a %s of a test", item), f.form, deletion)
+
+		s := f.newSender(ctx, v, f.form, "")
+		answer := s.write(ctx, creation)
+		switch {
+		case answer.IsMissing():
+			return nil
+		case s.isRefusal(answer):
+			noteRefusal(entry, answer)
+			return []api.Way{{Task: task, Name: v.Name, Problem: refusal(creation, answer)}}
+		}
+
+		return []api.Way{{Task: task, Name: v.Name}}
+	})
+	return append(slices.Concat(tried...), api.Way{Task: task, Name: api.Implicit})
+}
