@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/internal/release"
@@ -78,6 +79,7 @@ func missingFeature(tested release.Release, features map[string][]string, check 
 	}
 	for _, feature := range needed {
 		switch {
+		case feature == client.FeatureSetUp: // every release has a way
 		case !release.IsFeature(feature):
 			return "", fmt.Errorf("check %s needs the feature %q: add it to internal/release/features.go", check.ID, feature)
 		case !tested.Has(feature):
