@@ -12,7 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// confirmation repeats parts of a run that writes or compares a baseline, after all its scenarios have ended.
+// confirmation repeats parts of a run with a baseline or an expectations file, after all its scenarios have ended.
 type confirmation struct {
 	options Options
 	// log has the results of the main run. Its end has the outcome.
@@ -34,8 +34,12 @@ func confirm(ctx context.Context, o Options, log *reports.Log) {
 	defer c.finish(time.Now())
 
 	// Missing evidence comes first, because it can show further suspects.
-	completed := c.completeBaseline(ctx)
-	c.repeatUndecided(ctx, completed)
+	if o.Keep != nil || o.Baseline != nil {
+		c.repeatUndecided(ctx, c.completeBaseline(ctx))
+	}
+	if o.repeatsForFile() {
+		c.repeatDoubtful(ctx)
+	}
 	if o.Baseline == nil {
 		return
 	}

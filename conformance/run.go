@@ -63,6 +63,8 @@ type Options struct {
 	// Catalogue is that of the file with the expectations: newer checks run, but do not change the exit code. If it is 0, all checks
 	// count without Expectations, and with them those that existed before files had this number.
 	Catalogue int
+	// WritesExpectations says that a file will be made from the run. Inconclusive checks then run again, as they do with Expectations.
+	WritesExpectations bool
 	// Sink stores the log during the run, Observer shows the progress. Both may be nil.
 	Sink     engine.Sink
 	Observer engine.Observer
@@ -178,6 +180,7 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 	announced := announceWarmUp(o.Observer)
 	if o.ways == nil {
 		o.ways = findWays(ctx, env, o, plan, d)
+		o.ways.earlier = tryEarlierSetUps(ctx, env, o)
 		given.ways = o.ways
 	}
 	env.ways = o.ways.used
@@ -226,7 +229,7 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 
 	log, err := engine.Run(client.WithQueues(ctx), engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
-		Expectations: slices.Concat(o.Expectations, excuses(o, defects), newChecks(o, planned)), Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
+		Expectations: slices.Concat(o.Expectations, excuses(o, defects), forEarlierFile(o, planned)), Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
 		Doubt: o.Source.Target().Interruption, Confirm: confirmerFor(plainCtx, given),
 	})
 	return log, plan, err
@@ -234,7 +237,7 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 
 // confirmerFor returns the function for engine.Session.Confirm. Its context lacks the values for the servers of the main run.
 func confirmerFor(ctx context.Context, o Options) func(*reports.Log) {
-	if o.round != nil || o.isControl || (o.Keep == nil && o.Baseline == nil) {
+	if o.round != nil || o.isControl || (o.Keep == nil && o.Baseline == nil && !o.repeatsForFile()) {
 		return nil
 	}
 	return func(log *reports.Log) { confirm(ctx, o, log) }

@@ -22,6 +22,8 @@ type runWays struct {
 	// lost are the ways of the baseline that have not worked at the start of the run.
 	lost    []api.Way
 	options ways.Options
+	// earlier is only set for a run with an expectations file up to release 0.8.0.
+	earlier earlierSetUps
 }
 
 // findWays returns the ways for a main run. With a baseline they are the ways of the baseline, so that both builds get the same requests.

@@ -38,7 +38,8 @@ func Assemble(log *Log) *Run {
 	if log.End != nil {
 		run.Cleanup = log.End.Cleanup
 	}
-	run.Statements = slices.Concat(run.Statements, run.NewChecks(), run.unconfirmed(), renewals(log.Expectations), clientStatements(run))
+	run.Statements = slices.Concat(run.Statements, run.NewChecks(), run.newlyDecided(), run.knownDoubts(), run.unconfirmed())
+	run.Statements = slices.Concat(run.Statements, renewals(log.Expectations), clientStatements(run))
 	run.Exit = run.exit()
 	return run
 }

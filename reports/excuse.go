@@ -12,6 +12,8 @@ type Excuse string
 const (
 	ExcuseKnownFailure       Excuse = "known-failure"         // the expectations or the defects of the release have it
 	ExcuseNewCheck           Excuse = "new-check"             // the check is newer than the expectations file
+	ExcuseNewlyDecided       Excuse = "newly-decided"         // the release that wrote the expectations file could not decide the check
+	ExcuseKnownOutcome       Excuse = "known-outcome"         // the check has no verdict, and the expectations file has that outcome or its failure
 	ExcuseUnconfirmed        Excuse = "unconfirmed"           // no run has confirmed what the check demands
 	ExcuseFailedInBaseline   Excuse = "failed-in-baseline"    // the baseline has the same symptoms
 	ExcuseDecidedByBaseline  Excuse = "decided-by-baseline"   // only the differences from the baseline count
@@ -36,11 +38,15 @@ func (e Expectation) allows(c CheckResult, s Symptom) bool {
 	switch {
 	case !e.Covers(c.ID) || !e.hasVerdict(c.Verdict):
 		return false
+	case e.IsBlocked && !c.IsBlockedByStep():
+		return false
+	case e.allowsMilder(s):
+		return true
 	case e.Code != "" && e.Code != c.Code && e.Code != s.narrowestCode():
 		return false
 	case known.Code != "" && known.Code != s.Code && known.Code != s.Cause:
 		return false
-	case known.Case != "" && known.Case != s.Case && known.Case != s.narrowestCase() && known.Case != c.formerCaseOf(s):
+	case known.Case != "" && !slices.Contains([]string{s.Case, s.Race, s.narrowestCase(), c.formerCaseOf(s)}, known.Case):
 		return false
 	case known.Percent > 0 && s.Total > 0 && 100*s.Count > known.Percent*s.Total:
 		return false

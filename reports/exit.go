@@ -22,7 +22,7 @@ func (r *Run) exit() int {
 		return failed(c.Verdict) && c.Expectation.Status == Unexpected
 	}
 	inconclusive := func(c CheckResult) bool {
-		isKnownFailure := c.isUnreachable() && c.Expectation.Status == Expected
+		isKnownFailure := c.isKnownDoubt() || (c.isUnreachable() && c.Expectation.Status == Expected)
 		return c.Verdict == Inconclusive && !c.isExcusedAsNew() && !c.isExcusedByBaseline() && !isKnownFailure
 	}
 	switch {

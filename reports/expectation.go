@@ -21,7 +21,9 @@ const (
 const ReasonNewCheck = "the check is newer than the expectations file"
 
 // isExcusedAsNew reports whether the check would change the exit code if the expectations file knew it.
-func (c CheckResult) isExcusedAsNew() bool { return c.Expectation.Excuse == ExcuseNewCheck }
+func (c CheckResult) isExcusedAsNew() bool {
+	return c.Expectation.Excuse == ExcuseNewCheck || c.Expectation.Excuse == ExcuseNewlyDecided
+}
 
 // CodeUnreachable is the reason code of a check that is inconclusive because the server may be unable to reach nacos-tck.
 const CodeUnreachable = "unreachable"
@@ -35,9 +37,8 @@ func Apply(expectations []Expectation, checks []CheckResult) (unmatched []string
 	for i := range checks {
 		c := &checks[i]
 		c.Expectation = standingOf(*c, expectations)
-		isNew := func(e Expectation) bool { return e.Check == c.ID && e.excuse() == ExcuseNewCheck }
-		if c.Expectation.Status != Expected && c.Verdict != HarnessError && slices.ContainsFunc(expectations, isNew) {
-			c.Expectation = Standing{Status: Expected, Excuse: ExcuseNewCheck, Reason: ReasonNewCheck}
+		if c.Expectation.Status != Expected && c.Verdict != HarnessError {
+			c.Expectation = standingIfNew(*c, expectations)
 		}
 	}
 	unmatched = []string{}
@@ -49,20 +50,36 @@ func Apply(expectations []Expectation, checks []CheckResult) (unmatched []string
 	return slices.Compact(unmatched)
 }
 
+// standingIfNew overrules the standing of a check whose result the expectations file cannot know.
+func standingIfNew(c CheckResult, expectations []Expectation) Standing {
+	for _, e := range expectations {
+		switch {
+		case e.Check == c.ID && e.excuse() == ExcuseNewCheck:
+			return Standing{Status: Expected, Excuse: ExcuseNewCheck, Reason: ReasonNewCheck}
+		case e.excusesAnyResult(c):
+			return Standing{Status: Expected, Excuse: ExcuseNewlyDecided, Reason: ReasonNewlyDecided}
+		}
+	}
+	return c.Expectation
+}
+
 // standingOf reads the expectations of a check in their order, until they excuse all its symptoms or demand another verdict.
 func standingOf(c CheckResult, expectations []Expectation) Standing {
+	covering := filter(expectations, func(e Expectation) bool { return e.Covers(c.ID) })
+	if at := slices.IndexFunc(covering, func(e Expectation) bool { return e.explainsDoubt(c) }); at >= 0 {
+		return Standing{Status: Expected, Excuse: ExcuseKnownOutcome, Reason: covering[at].Reason, Link: covering[at].Link}
+	}
+
 	var own []Expectation
-	for _, e := range expectations {
-		if !e.Covers(c.ID) {
-			continue
-		}
-		if !e.MayPass && !e.hasVerdict(c.Verdict) {
+	for _, e := range covering {
+		if !e.MayPass && !e.hasVerdict(c.Verdict) && !e.yieldsToOther(c, covering) {
 			return Standing{Status: statusWithOtherVerdict(c), Reason: e.Reason, Link: e.Link}
 		}
 
 		own = append(own, e)
 		if len(Unexcused(c, own)) == 0 {
-			return Standing{Status: Expected, Excuse: e.excuse(), Reason: e.Reason, Link: e.Link, KnownDefect: e.MayPass}
+			isDefect := e.MayPass && e.Finding == "" && e.Excuse != ExcuseNewlyDecided
+			return Standing{Status: Expected, Excuse: e.excuse(), Reason: e.Reason, Link: e.Link, KnownDefect: isDefect}
 		}
 	}
 
@@ -82,6 +99,8 @@ func (e Expectation) excuse() Excuse {
 		return ExcuseUnconfirmed
 	case e.Excuse == "" && e.Reason == ReasonNewCheck: // a log up to release 0.6.0
 		return ExcuseNewCheck
+	case e.Finding != "" && !failed(e.Verdict):
+		return ExcuseKnownOutcome
 	}
 	return cmp.Or(e.Excuse, ExcuseKnownFailure)
 }
@@ -136,20 +155,22 @@ func matches(pattern, id string) bool {
 // It returns none if there are no such checks.
 func (r *Run) NewChecks() []Statement {
 	const mostDetails = 10
+	checks := filter(r.Checks, func(c CheckResult) bool {
+		return c.Expectation.Excuse == ExcuseNewCheck && c.Verdict != Pass && c.Verdict != Unsupported
+	})
+
 	var details []string
-	for _, c := range r.Checks {
-		if c.isExcusedAsNew() && c.Verdict != Pass && c.Verdict != Unsupported {
-			details = append(details, fmt.Sprintf("%s: %s", c.ID, c.Cause()))
-		}
+	for _, c := range checks {
+		details = append(details, fmt.Sprintf("%s: %s", c.ID, c.Cause()))
 	}
 	if len(details) == 0 {
 		return nil
 	}
 
-	failures := r.total().Counts[newerThanFile]
+	failures := len(filter(checks, func(c CheckResult) bool { return failed(c.Verdict) }))
 	text := newerSentence(failures, "fails", "fail") + newerSentence(len(details)-failures, "is inconclusive", "are inconclusive") +
 		"New checks change the exit code only after you renew the file with --write-expectations. " +
-		`If you wrote the file yourself and it has no key catalogue, add the line "format: 2".`
+		`If you wrote the file yourself and it has no key catalogue, add the line "format: 3".`
 	if more := len(details) - mostDetails; more > 0 {
 		details = append(details[:mostDetails], fmt.Sprintf("and %d more", more))
 	}

@@ -123,7 +123,7 @@ func testcase(run *Run, c CheckResult) junit.Testcase {
 		result.Data = details(run, c)
 		tc.Failure = result
 	case c.Verdict == Pass:
-	case c.Verdict == HarnessError, c.Verdict == Inconclusive:
+	case c.Verdict == HarnessError, c.Verdict == Inconclusive && !c.isKnownDoubt():
 		result.Data = details(run, c)
 		tc.Error = result
 	case c.Expectation.Status == Unexpected:
@@ -141,7 +141,7 @@ func message(c CheckResult) string {
 	case c.Expectation.Status == Stale:
 		return actualText(c)
 	case c.isExcusedAsNew():
-		return fmt.Sprintf("%s: %s (%s)", c.label(), c.Reason, ReasonNewCheck)
+		return fmt.Sprintf("%s: %s (%s)", c.label(), c.Reason, c.Expectation.Reason)
 	case c.Expectation.Reason != "":
 		return fmt.Sprintf("%s: %s (known: %s)", c.label(), c.Reason, expectationReason(c))
 	case c.Blocked:

@@ -266,6 +266,13 @@ type Expectation struct {
 	Excuse Excuse `json:"excuse,omitempty"`
 	// Renewal is set if an earlier release has written the expectation without its symptoms. It says how to add them.
 	Renewal string `json:"renewal,omitempty"`
+	// Finding is set for an entry that nacos-tck has generated, since format 3 of expectations files. Such an entry can also expect
+	// a check to be inconclusive or inapplicable.
+	Finding string `json:"finding,omitempty"`
+	// IsBlocked limits the expectation to the failures for which CheckResult.IsBlockedByStep.
+	IsBlocked bool `json:"blocked,omitempty"`
+	// IsEarlier is true for an entry about the requests of a release up to 0.8.0.
+	IsEarlier bool `json:"earlier,omitempty"`
 	// Unconfirmed is true if the check demands a value or a fix that was announced, and that no run has confirmed.
 	Unconfirmed bool `json:"unconfirmed,omitempty"`
 }
@@ -282,7 +289,7 @@ type End struct {
 	Doubt string `json:"doubt,omitempty"`
 	// Errors has a difference for each route with errors that the baseline lacks, counted over all checks. It can be nil.
 	Errors *BaselineComparison `json:"errors,omitempty"`
-	// Confirmation is absent from runs that neither write nor compare a baseline, and from logs up to release 0.7.0.
+	// Confirmation is absent from runs without a baseline or an expectations file, and from logs up to release 0.7.0.
 	Confirmation *Confirmation `json:"confirmation,omitempty"`
 }
 

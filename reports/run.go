@@ -163,8 +163,8 @@ type Standing struct {
 	// Reason and Link are those of the expectation that matches the check.
 	Reason string `json:"reason,omitempty"`
 	Link   string `json:"link,omitempty"`
-	// Excuse says why a result that is no pass is expected: known-failure, new-check, unconfirmed, failed-in-baseline,
-	// decided-by-baseline, no-result-in-baseline or cleared. Reports up to release 0.6.0 lack it.
+	// Excuse says why a result that is no pass is expected: known-failure, known-outcome, new-check, newly-decided, unconfirmed,
+	// failed-in-baseline, decided-by-baseline, no-result-in-baseline or cleared. Reports up to release 0.6.0 lack it.
 	Excuse Excuse `json:"excuse,omitempty"`
 	// NewSymptoms says for people how a failure goes beyond the known failure of its check.
 	NewSymptoms string `json:"newSymptoms,omitempty"`

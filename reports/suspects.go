@@ -9,9 +9,11 @@ import (
 
 // Confirmation has what a run has found out by repeating some checks after all others.
 type Confirmation struct {
-	// Results replace the results of the checks that were inconclusive at first.
+	// Results replace the results of the checks that were inconclusive at first, or may have been due to timing.
 	Results  []Result  `json:"results,omitempty"`
 	Suspects []Suspect `json:"suspects,omitempty"`
+	// Mistimed has a line for each new failure that was only about time, and whose result was replaced.
+	Mistimed []string `json:"mistimed,omitempty"`
 	// HasBase is true if the old build could be run. Otherwise the attempts in the baseline stand for that build.
 	HasBase bool `json:"hasBase,omitempty"`
 	// Problem says why a repetition could not be made. It is empty as a rule.
@@ -115,7 +117,7 @@ func confirmationOf(log *Log) Confirmation {
 	return *log.End.Confirmation
 }
 
-// FinalResults returns the results, with the repeated result of each check that was inconclusive at first.
+// FinalResults returns the results, with those that a repetition has replaced.
 func (l *Log) FinalResults() []Result {
 	results := slices.Clone(l.Results)
 	for _, repeated := range confirmationOf(l).Results {
@@ -196,6 +198,10 @@ func (s Suspect) evidence() string {
 func (c Confirmation) statements() (all []Statement) {
 	if c.Problem != "" {
 		all = append(all, Statement{Topic: "not-repeated", Kind: StatementWarning, Text: "A repetition could not be made: " + c.Problem})
+	}
+	if len(c.Mistimed) > 0 {
+		text := fmt.Sprintf("At first the run had %s only about time. A repetition had another result, which counts.", number(len(c.Mistimed), "new failure"))
+		all = append(all, Statement{Topic: "mistimed", Kind: StatementWarning, Text: text, Details: c.Mistimed})
 	}
 	if len(c.Suspects) == 0 {
 		return all

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 )
 
 // Symptom is one way in which a check has not passed. It has no names or times of a run, so another run can show it again.
@@ -17,6 +18,8 @@ type Symptom struct {
 	Case string `json:"case,omitempty"`
 	// Property is the missing or wrong property, if the check examines several. An excuse can name the case alone, or as "case: property".
 	Property string `json:"property,omitempty"`
+	// Race names the race of the sweep that the case belongs to, without the delay. An excuse can name either.
+	Race string `json:"race,omitempty"`
 	// Count is the number of lost or wrong items among Total items. Both are absent if the check does not count.
 	Count int `json:"count,omitempty"`
 	Total int `json:"total,omitempty"`
@@ -83,6 +86,12 @@ type KnownSymptom struct {
 	Limit int `json:"limit,omitempty"`
 	// Percent is the highest count as a percentage of all items. It applies only to symptoms with a total.
 	Percent int `json:"percent,omitempty"`
+}
+
+// Kind returns the kind of deviation that the case begins with. For another case, the result is none of the kinds.
+func (k KnownSymptom) Kind() DeviationKind {
+	kind, _, _ := strings.Cut(k.Case, ":")
+	return DeviationKind(kind)
 }
 
 // Observed returns the symptoms of a result that is no pass. There is at least one.

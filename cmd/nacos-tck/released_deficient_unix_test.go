@@ -172,7 +172,19 @@ func TestReleasedExpectationsOfADeficientServerKeepTheirMeaning(t *testing.T) {
 		same := testDeficient(t, o)
 		g.Expect(unexpectedIn(same)).To(BeEmpty())
 		g.Expect(same.Exit).To(Equal(reports.ExitExpected))
+		g.Expect(same.Statements).To(ContainElement(HaveField("Details", ContainElement("naming.lifecycle.subscriptions-add-up.grpc: passes"))))
 
 		expectWorseBuildsToFail(t, o)
+
+		// A failure of a check that is only now decided counts after a renewal.
+		const blocked = "naming.lifecycle.default-weight.v1"
+		defect := behaviour.Rewrite{When: `^GET \S*/v1/ns/instance`, InResponse: true, Old: `"weight":1\.0`, New: `"weight":2.0`}
+		o.Select = []string{blocked}
+		warned := testDeficient(t, o, defect)
+		g.Expect(warned.Exit).To(Equal(reports.ExitExpected))
+		g.Expect(warned.Statements).To(ContainElement(HaveField("Details", ConsistOf(And(HavePrefix(blocked), ContainSubstring("weight"))))))
+
+		o.Expectations = fixtures.ExpectationsFrom(same, known).Reports()
+		g.Expect(testDeficient(t, o, defect).Exit).To(Equal(reports.ExitFailed))
 	})
 }

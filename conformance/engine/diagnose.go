@@ -92,7 +92,7 @@ func (b *evaluation) withLaterFailures(c Check, result reports.Result, own []Ass
 			continue
 		}
 
-		s := reports.Symptom{Code: a.code, Case: "later-assertion", IsUnproven: b.isDueToSlowness(c, i, a.code)}
+		s := reports.Symptom{Code: a.code, Case: reports.CaseLaterAssertion, IsUnproven: b.isDueToSlowness(c, i, a.code)}
 		if !slices.Contains(result.Symptoms, s) {
 			result.Symptoms = append(result.Observed(), s)
 		}

@@ -181,7 +181,7 @@ func fieldsOf(t reflect.Type) map[string]field {
 					fields[name] = field{append(slices.Clone(f.Index), inner.index...), inner.optional, inner.hasCommas}
 				}
 			}
-		case tagged:
+		case tagged && tag != "-":
 			name, optional := strings.CutSuffix(tag, ",omitempty")
 			fields[name] = field{f.Index, optional, f.Tag.Get("list") == "commas"}
 		}

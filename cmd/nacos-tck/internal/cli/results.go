@@ -32,6 +32,9 @@ func (f *ResultFlags) Register(flags *pflag.FlagSet) {
 	flags.StringVar(&f.writeExpectations, "write-expectations", "", "write an expectations `file` from the failures of this run")
 }
 
+// WritesExpectations reports whether the run ends with writing an expectations file.
+func (f *ResultFlags) WritesExpectations() bool { return f.writeExpectations != "" }
+
 // ReadExpectations fails if an expectation matches none of the checks.
 func (f *ResultFlags) ReadExpectations(checks []engine.Check) (*fixtures.Expectations, error) {
 	if f.expectations == "" {
@@ -116,8 +119,19 @@ func (f *ResultFlags) WrittenFiles(run *reports.Run) []string {
 		steps = append(steps, fmt.Sprintf("Not written: %s, because the run is not complete.", file))
 	case file != "":
 		steps = append(steps, fmt.Sprintf("Written: %s. Replace each reason that begins with \"observed\" by the cause, then use the file with --expectations %s", file, plaintext.ShellWord(file)))
+		steps = append(steps, inconclusiveInFile(run)...)
 	}
 	return steps
+}
+
+// inconclusiveInFile warns that a written file does not know how some checks end.
+func inconclusiveInFile(run *reports.Run) []string {
+	checks := run.Summary.Verdicts[reports.Inconclusive]
+	if checks == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("Warning: the run has left checks inconclusive (%d), and the file has no new failure of them. "+
+		"If a later run shows one, renew the file.", checks)}
 }
 
 // NextSteps returns lines about the written files and their use.

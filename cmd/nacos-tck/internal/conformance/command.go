@@ -148,7 +148,7 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 	o := conformance.Options{
 		Options: options, SDK: nacossdk.SDK{}, Expectations: known.Reports(), Catalogue: known.Catalogue,
 		OneWay: f.oneWay, Sweep: true, Baseline: baseline, Accepted: known.Acceptances(), AcceptedFile: c.Flag("expectations").Value.String(),
-		Varying: known.Varying, Operations: operations,
+		Varying: known.Varying, Operations: operations, WritesExpectations: f.WritesExpectations(),
 	}
 	if f.old != nil && baseline == nil {
 		o.Baseline, err = f.testBase(c, o, needs)

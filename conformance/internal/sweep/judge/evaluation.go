@@ -144,7 +144,7 @@ func (e *evaluation) add(c *testcase.Case, attempts []recordedAttempt, recorded 
 		}
 	case isConfirmed:
 		e.failed = firstOf(e.failed, last.finding(c, d))
-		e.symptoms = append(e.symptoms, reports.Symptom{Code: symptomCode(c, last.data.Observed), Case: c.Name})
+		e.symptoms = append(e.symptoms, reports.Symptom{Code: symptomCode(c, last.data.Observed), Case: c.Name, Race: c.Race})
 	}
 }
 
@@ -152,7 +152,7 @@ func (e *evaluation) add(c *testcase.Case, attempts []recordedAttempt, recorded 
 func symptomCode(c *testcase.Case, found view.Observation) string {
 	switch {
 	case found.Blocked != "":
-		return "blocked"
+		return reports.CodeBlocked
 	case c.Class == testcase.Racing:
 		return "wrong-content"
 	case found.Answer.Outcome == compare.Unanswered:

@@ -40,6 +40,8 @@ type Case struct {
 	// Rival is sent Delay after the request of a race.
 	Rival Step
 	Delay time.Duration
+	// Race is the name that a race has for all its delays.
+	Race string
 	// InOrder has the two requests of a race, to record their effect when one follows the other.
 	InOrder []Step
 	// Caller is nil for the user of the run.
@@ -328,7 +330,8 @@ func (l *Line) racesOf(base *Case, first, second string) (all []*Case) {
 
 	for _, delay := range []time.Duration{0, time.Millisecond, 4 * time.Millisecond, 10 * time.Millisecond} {
 		c := *base
-		c.Name = fmt.Sprintf("%d ms before %q", delay.Milliseconds(), second)
+		c.Race = fmt.Sprintf("before %q", second)
+		c.Name = fmt.Sprintf("%d ms %s", delay.Milliseconds(), c.Race)
 		c.Class = Racing
 		c.ForRequestAndReads = steps[0].With
 		c.Rival = steps[1]

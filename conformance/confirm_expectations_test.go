@@ -1,0 +1,99 @@
+package conformance_test
+
+import (
+	"context"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/internal/checkid"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// serversByName have the defects that decide whether a failure runs again.
+var serversByName = map[string]func(*behaviour.Behaviour){
+	"correct":      func(*behaviour.Behaviour) {},
+	"late pushes":  func(b *behaviour.Behaviour) { b.Push.Delay = 2 * time.Second },
+	"no pushes":    func(b *behaviour.Behaviour) { b.Push.Delay = time.Hour },
+	"late removal": func(b *behaviour.Behaviour) { b.Heartbeat.DeleteTimeout = 40 * time.Second },
+	"lost data": func(b *behaviour.Behaviour) {
+		b.Mutation.Rewrites = []behaviour.Rewrite{{When: `^POST \S*/ns/instance\?`, Old: `serviceName=`, New: `serviceName=other`}}
+	},
+}
+
+// testServers makes the main run on one server, and its repetitions on another. It also returns whether there was a repetition.
+func testServers(t *testing.T, check string, known *fixtures.Expectations, first, second string) (run *reports.Run, hasRepeated bool) {
+	start := func(name string) (fixtures.Source, error) {
+		build, _ := behaviour.ForLine(fixtures.DefaultLine)
+		serversByName[name](&build)
+		return embedded.StartInMemory(embedded.Options{Line: fixtures.DefaultLine, Options: []refserver.Option{refserver.WithBehaviour(build)}})
+	}
+
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		source, err := start(first)
+		g.Expect(err).To(Succeed())
+		defer source.Close()
+
+		o := conformance.Options{Source: source, Expectations: known.Reports(), Catalogue: known.Catalogue}
+		o.Select = []string{check}
+		o.Fresh = func(context.Context) (fixtures.Source, error) {
+			hasRepeated = true
+			return start(second)
+		}
+
+		log, err := conformance.Run(t.Context(), o)
+		g.Expect(err).To(Succeed())
+		run = reports.Assemble(log)
+	})
+	return run, hasRepeated
+}
+
+func TestARepetitionClearsOnlyFailuresAboutTime(t *testing.T) {
+	testenv.Repetitive(t)
+	const (
+		pushed  = "naming.push.change-pushed.registration-udp"
+		removed = "naming.heartbeat.removed-after-delete-timeout.v1"
+		visible = "naming.lifecycle.registration-visible.v1-list"
+	)
+
+	type sequence struct {
+		// written is the server that the file was written for.
+		check, written, first, second string
+		isRepeated                    bool
+		exit                          int
+	}
+
+	for _, c := range testenv.Some(t, []sequence{
+		{pushed, "correct", "late pushes", "correct", true, reports.ExitExpected},
+		{pushed, "correct", "late pushes", "late pushes", true, reports.ExitFailed},
+		{pushed, "correct", "late pushes", "no pushes", true, reports.ExitFailed},
+		{pushed, "correct", "no pushes", "correct", false, reports.ExitFailed},
+		{pushed, "late pushes", "no pushes", "late pushes", true, reports.ExitExpected},
+		{pushed, "late pushes", "no pushes", "no pushes", true, reports.ExitFailed},
+		{pushed, "no pushes", "correct", "no pushes", true, reports.ExitExpected},
+		{pushed, "no pushes", "correct", "correct", true, reports.ExitStale},
+		{removed, "correct", "late removal", "correct", true, reports.ExitExpected},
+		{removed, "correct", "lost data", "correct", false, reports.ExitFailed},
+		{visible, "correct", "lost data", "correct", false, reports.ExitFailed},
+	}, 4) {
+		g := NewWithT(t)
+		known := &fixtures.Expectations{Catalogue: checkid.Version()}
+		if c.written != "correct" {
+			first, _ := testServers(t, c.check, &fixtures.Expectations{}, c.written, "")
+			known = fixtures.ExpectationsFrom(first, nil)
+		}
+
+		run, hasRepeated := testServers(t, c.check, known, c.first, c.second)
+		g.Expect(hasRepeated).To(Equal(c.isRepeated), "%+v: %+v", c, run.Findings)
+		g.Expect(run.Exit).To(Equal(c.exit), "%+v: %+v", c, run.Findings)
+	}
+}

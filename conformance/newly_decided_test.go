@@ -1,0 +1,56 @@
+package conformance
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+func TestOnlyChecksThatWereNotDecidedGetAWarning(t *testing.T) {
+	var (
+		same     = earlierSetUps{}
+		replaced = earlierSetUps{areReplaced: true}
+		refused  = earlierSetUps{areRefused: true}
+	)
+
+	for _, c := range []struct {
+		setUps     earlierSetUps
+		area       string
+		code, name string
+		// These are the exit codes if the check passes, and if it has wrong data in the case of the entry or in another case.
+		passes, sameCase, otherCase int
+	}{
+		{same, "", "missing", "refused", 3, 1, 1},
+		{replaced, "", "missing", "refused", 0, 0, 0},
+		{replaced, "", "missing", "missing-entry", 3, 1, 1},
+		{replaced, "", "wrong-body", "wrong-error", 3, 1, 1},
+		{refused, "", "wrong-body", "wrong-error", 0, 0, 0},
+		{refused, "", "unexpected", "wrong-content", 3, 1, 1},
+		{same, sweep.Area, "blocked", "with a name", 0, 0, 1},
+		{same, sweep.Area, "blocked", testcase.Ordinary, 0, 0, 0},
+		{replaced, sweep.Area, "refused", "with a name", 3, 1, 1},
+		{refused, sweep.Area, "refused", "with a name", 0, 0, 1},
+	} {
+		exit := func(isEarlier bool, verdict reports.Verdict, name string) int {
+			known := reports.Expectation{Check: "a", Verdict: reports.Fail, Symptom: reports.KnownSymptom{Code: c.code, Case: c.name}, IsEarlier: isEarlier}
+			o := Options{Expectations: []reports.Expectation{known}, ways: &runWays{earlier: c.setUps}}
+			plan := reports.Plan{Checks: []reports.PlannedCheck{{ID: "a", Area: c.area, Applies: true}}}
+
+			return reports.Assemble(&reports.Log{
+				Plan: plan, Expectations: append(o.Expectations, newlyDecided(o, plan)...), End: &reports.End{},
+				Results: []reports.Result{{Check: "a", Verdict: verdict, Symptoms: []reports.Symptom{{Code: "wrong-content", Case: name}}}},
+			}).Exit
+		}
+		exits := func(isEarlier bool) []int {
+			return []int{exit(isEarlier, reports.Pass, ""), exit(isEarlier, reports.Fail, c.name), exit(isEarlier, reports.Fail, "other")}
+		}
+
+		g := NewWithT(t)
+		g.Expect(exits(true)).To(Equal([]int{c.passes, c.sameCase, c.otherCase}), "%+v", c)
+		g.Expect(exits(false)).To(Equal([]int{3, 1, 1}), "%+v in a file of today", c)
+	}
+}
