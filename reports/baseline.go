@@ -39,6 +39,9 @@ type BaselineComparison struct {
 	Compared      int `json:"compared,omitempty"`
 	Undecided     int `json:"undecided,omitempty"`
 	NotInBaseline int `json:"notInBaseline,omitempty"`
+	// NotSent counts the cases whose set-up a build has refused. Route is the route of a check that has only one.
+	NotSent int    `json:"notSent,omitempty"`
+	Route   string `json:"route,omitempty"`
 	// AcceptedCases has the compared cases for which the user has accepted a change, unless a status of the case has changed.
 	AcceptedCases []string `json:"acceptedCases,omitempty"`
 	// Lacking counts the cases among NotInBaseline that the run of the baseline should have kept.
@@ -181,7 +184,7 @@ func (r *Run) compareWith(b *Baseline, expectations []Expectation, confirmation 
 func (c *CheckResult) differenceOfVerdict(before Verdict, expectations []Expectation) []Difference {
 	// A known defect need not show in every run. The cases of a check of the sweep say more exactly what has changed.
 	mayPass := slices.ContainsFunc(expectations, func(e Expectation) bool { return e.MayPass && e.Covers(c.ID) })
-	hasCases := c.Baseline != nil && c.Baseline.Compared > 0
+	hasCases := c.Baseline != nil && c.Baseline.Compared+c.Baseline.NotSent > 0
 
 	switch {
 	case before == Pass && c.Verdict == Inapplicable && c.Code != NoRequest && !c.cannotBeCompared():
@@ -199,7 +202,7 @@ func (c *CheckResult) differenceOfVerdict(before Verdict, expectations []Expecta
 // it now has other cases than the baseline, or the flags allow no server with other settings.
 func (c CheckResult) cannotBeCompared() bool {
 	const sweepArea = "sweep"
-	hasOtherCases := c.Baseline != nil && c.Baseline.NotInBaseline > 0
+	hasOtherCases := c.Baseline != nil && c.Baseline.NotInBaseline+c.Baseline.NotSent > 0
 	return c.Unselected || hasOtherCases || (c.Area == sweepArea && c.Obstacle == ObstacleSetting)
 }
 
@@ -273,10 +276,11 @@ func (r *Run) baselineStatements(b *Baseline) []Statement {
 			sum.Compared += c.Baseline.Compared
 			sum.Undecided += c.Baseline.Undecided
 			sum.NotInBaseline += c.Baseline.NotInBaseline
+			sum.NotSent += c.Baseline.NotSent
 		}
 
 		before := b.Verdicts[c.ID]
-		hasCases := c.Baseline != nil && c.Baseline.Compared+c.Baseline.Undecided > 0
+		hasCases := c.Baseline != nil && c.Baseline.Compared+c.Baseline.Undecided+c.Baseline.NotSent > 0
 		isLeftOut := c.Verdict == NotRun || (c.Verdict == Inapplicable && c.Baseline == nil && c.Code != AnswersKept)
 		switch {
 		case c.Expectation.Excuse == ExcuseNoResultInBaseline:
@@ -302,6 +306,8 @@ func (r *Run) baselineStatements(b *Baseline) []Statement {
 		})
 	}
 
+	all = append(all, r.unsentStatements(sum.NotSent)...)
+
 	var parts []string
 	add := func(count int, thing, rest string) {
 		if count > 0 {
@@ -309,7 +315,7 @@ func (r *Run) baselineStatements(b *Baseline) []Statement {
 		}
 	}
 
-	missing := b.Run.Cases - sum.Compared
+	missing := b.Run.Cases - sum.Compared - sum.NotSent
 	if b.Run.IsNarrowed {
 		missing = sum.Undecided
 		parts = append(parts, "the rest of the baseline, which --select leaves out")
@@ -327,4 +333,34 @@ func (r *Run) baselineStatements(b *Baseline) []Statement {
 		text += " The baseline is from nacos-tck " + version + ": to compare everything, test the last good build again with --out."
 	}
 	return append(all, Statement{Topic: "not-compared", Kind: StatementSummary, Text: text, Details: checks})
+}
+
+// unsentStatements count the cases that were never sent, and name the routes of which no case was.
+func (r *Run) unsentStatements(unsent int) []Statement {
+	if unsent == 0 {
+		return nil
+	}
+
+	var routes []string
+	for _, c := range r.Checks {
+		if c.Baseline != nil && c.Baseline.NotSent > 0 && c.Baseline.Route != "" {
+			routes = append(routes, c.Baseline.Route)
+		}
+	}
+	routes = slices.DeleteFunc(routes, r.hasComparedCaseOf)
+	slices.Sort(routes)
+	routes = slices.Compact(routes)
+
+	text := fmt.Sprintf("Not compared: %s that could not be sent, because the server refuses the set-up.", number(unsent, "case"))
+	if len(routes) > 0 {
+		text += fmt.Sprintf(" So %s had no case:", number(len(routes), "route"))
+	}
+	return []Statement{{Topic: "not-sent", Kind: StatementSummary, Text: text, Details: routes}}
+}
+
+// hasComparedCaseOf reports whether any check has compared a case of a route. Several checks can share a route.
+func (r *Run) hasComparedCaseOf(route string) bool {
+	return slices.ContainsFunc(r.Checks, func(c CheckResult) bool {
+		return c.Baseline != nil && c.Baseline.Compared > 0 && c.Baseline.Route == route
+	})
 }

@@ -60,7 +60,7 @@ type Configs struct {
 	gaveUp bool
 	// polled is closed when the last long poll has ended.
 	polled chan struct{}
-	// writer is nil unless a Listener must write in another way. isSetUp is true in the rehearsal of a Publisher.
+	// writer is nil unless the client is of a session of SetUp, and must write in another way. isSetUp is true in the rehearsal of a Publisher.
 	writer  *Configs
 	isSetUp bool
 }
@@ -72,6 +72,10 @@ func (s *Session) Configs(name string, version *api.Version) *Configs {
 		c.Connection = s.Dial(name)
 		c.Connection.SetUp(session.Setup("nacos-tck", wire.ModuleConfig))
 		c.Connection.keepAliveUnrecorded() // the client can wait longer than a connection may be idle
+	}
+
+	if s.isSetUp && s.rehearsal == nil && s.target.Ways.Version(api.Publish, version) != version {
+		c.writer = s.Publisher(name)
 	}
 	return c
 }

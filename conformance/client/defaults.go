@@ -18,6 +18,14 @@ func (s *Session) WithoutType() *Session {
 	return &plain
 }
 
+// Complete returns a request as the session would send it, for a scenario that then leaves something out.
+func (s *Session) Complete(r api.Request) api.Request {
+	if s.rehearsal != nil {
+		return r
+	}
+	return s.withDefaults(r)
+}
+
 // withDefaults returns a request in the form that the run has found for its server.
 func (s *Session) withDefaults(r api.Request) api.Request {
 	if s.omitsDefaults {

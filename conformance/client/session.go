@@ -38,6 +38,7 @@ type Session struct {
 
 	omitsDefaults, omitsType bool
 	isSetUp                  bool // see SetUp
+	takesAnyHTTP             bool // the scenario runs over api.AnyHTTP
 }
 
 // state is shared by the sessions of one scenario.
@@ -68,14 +69,15 @@ type state struct {
 // Run runs a scenario over a version of the HTTP API and then undoes its changes on the server. For api.AnyHTTP the target
 // decides which version that is. Run returns an error if a prerequisite was missing.
 func Run(ctx context.Context, target *fixtures.Target, rec *engine.Recorder, version *api.Version, scenario func(*Session)) error {
-	if version == api.AnyHTTP {
+	takesAnyHTTP := version == api.AnyHTTP
+	if takesAnyHTTP {
 		version = target.API
 	}
 	own := *target
 	own.UseSystemNetwork()
 	s := &Session{
 		state: &state{ctx: ctx, rec: rec, unique: redact.TestID(rand.Uint32()), cleaned: map[string]bool{}, accepted: map[string]bool{}},
-		API:   version, target: &own, http: wire.NewHTTPClient(target.HTTPOptions()),
+		API:   version, target: &own, http: wire.NewHTTPClient(target.HTTPOptions()), takesAnyHTTP: takesAnyHTTP,
 	}
 	s.findReach = sync.OnceValue(func() Reach { return FindReach(ctx, target, ReachOptions{Connections: true}) })
 	defer s.close()
@@ -88,6 +90,7 @@ func (s *Session) Over(version *api.Version) *Session {
 	other := *s
 	other.API = version
 	other.isSetUp = false
+	other.takesAnyHTTP = false
 	return &other
 }
 

@@ -15,21 +15,26 @@ import (
 // FeatureSetUp is what a session of SetUp needs: the HTTP API, or else another way to register and to list.
 const FeatureSetUp = "http.set-up"
 
-// SetUp returns a session whose Register, Deregister, List and SampleList use any way that works. It is for scenarios in which it does
-// not matter how an instance has registered. Over gRPC such an instance does not expire, and gets no beats. Only the checks that read
-// another HTTP request of the session need HTTP.
+// SetUp returns a session whose Register, Deregister, List and SampleList use any way that works, as do the publications and removals of
+// its Configs. It is for scenarios in which it does not matter how the data was written. Over gRPC such an instance does not expire,
+// and gets no beats. Only the checks that read another HTTP request of the session need HTTP.
 func (s *Session) SetUp() *Session {
 	other := *s
 	other.isSetUp = true
 	return &other
 }
 
-// wayFor returns the version for a task. Only a session of SetUp can get another one than its own.
+// wayFor returns the version for a task. A scenario over a named version has that version as its subject, unless it has called SetUp.
 func (s *Session) wayFor(task api.Task) *api.Version {
-	if !s.isSetUp || s.rehearsal != nil {
+	if s.rehearsal != nil {
 		return s.API
 	}
-	return s.target.Ways.Version(task, s.API)
+
+	version := s.target.Ways.Version(task, s.API)
+	if s.isSetUp || (s.takesAnyHTTP && version != api.GRPC) {
+		return version
+	}
+	return s.API
 }
 
 // forTask returns the request with the feature that the session needs for it.
@@ -158,13 +163,4 @@ func (s *Session) Publisher(name string) *Configs {
 		return admin.Configs(name, version)
 	}
 	return admin.Over(version).Configs(name, version)
-}
-
-// Listener is Configs for a scenario whose publications and removals are only the causes of what it tests.
-func (s *Session) Listener(name string, version *api.Version) *Configs {
-	c := s.Configs(name, version)
-	if s.rehearsal == nil && s.target.Ways.Version(api.Publish, version) != version {
-		c.writer = s.Publisher(name)
-	}
-	return c
 }

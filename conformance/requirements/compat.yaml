@@ -127,6 +127,55 @@ requirements:
       - the discovery module of Apache APISIX
       - nacos 2.5.1 core/utils/WebUtils.java
 
+  - section: Barer requests than those of the Java and Go clients
+    id: naming.compat.content-type-optional
+    description: The server should accept a write without a body that has no Content-Type, as the Python and Node clients send it.
+    violation: A write without the header Content-Type is not understood
+    expected: the instance is registered, listed and deregistered
+    variants: [http]
+    sources:
+      - measured on 2.5.1 and 3.2.2
+
+  - id: naming.compat.client-headers-optional
+    description: The server should accept a request whose headers do not name an official client.
+    violation: A request without the User-Agent and the Request-Module of an official client is not understood
+    expected: the instance is registered, listed and deregistered
+    variants: [http]
+    sources:
+      - measured on 2.5.1 and 3.2.2
+
+  - id: naming.compat.metadata-optional
+    description: The server should accept a registration without the parameter metadata.
+    violation: A registration without the parameter metadata is not understood
+    expected: the instance is registered, listed and deregistered
+    variants: [http]
+    sources:
+      - measured on 2.5.1 and 3.2.2
+
+  - id: naming.compat.namespace-optional
+    description: The server should accept a registration and a deregistration without the parameter namespaceId.
+    violation: A write without the parameter namespaceId is not understood
+    expected: the instance is registered, listed and deregistered
+    variants: [http]
+    sources:
+      - measured on 2.5.1 and 3.2.2
+
+  - id: naming.compat.type-optional
+    description: The server should accept a registration and a deregistration without the parameter ephemeral.
+    violation: A write without the parameter ephemeral is not understood
+    expected: the instance is registered, listed and deregistered
+    variants: [http]
+    sources:
+      - measured on 2.5.1 and 3.2.2
+
+  - id: naming.compat.group-parameter
+    description: The server should take the group from the parameter groupName if the name of the service has none.
+    violation: The parameter groupName is not understood unless the name of the service has the group too
+    expected: the instance is listed in its group, and not in the default group
+    variants: [v1]
+    sources:
+      - measured on 2.5.1 and 3.2.2
+
   - section: Unusual values
     id: naming.compat.values-kept
     description: Every API must show metadata exactly as it was registered over any other, also with the characters that URLs and JSON reserve.

@@ -25,6 +25,7 @@ type Check struct {
 	verify               func(g gomega.Gomega, h engine.History)
 	versions             []*api.Version
 	needsHTTP            bool
+	isNamedByViolation   bool
 }
 
 // NewCheck returns a check of a requirement of the area. A requirement with several checks in one scenario gives each a
@@ -66,6 +67,21 @@ func (c Check) ListingOverHTTP(step string) Check {
 	return c
 }
 
+// NamedByViolation gives a failure the headline of its requirement, also if a request was refused. It is for a check whose scenario has
+// shown that the server accepts the same request in its ordinary form.
+func (c Check) NamedByViolation() Check {
+	c.isNamedByViolation = true
+	return c
+}
+
+// diagnose finds the step at which the check went wrong.
+func (c Check) diagnose(f engine.Failure) (engine.Diagnosis, bool) {
+	if c.isNamedByViolation && f.Result.Verdict == reports.Fail {
+		return engine.Diagnosis{}, false
+	}
+	return match.Diagnose(f)
+}
+
 // Of names the area of the requirement if the scenario belongs to another one.
 func (c Check) Of(area string) Check {
 	c.area = area
@@ -83,7 +99,7 @@ func (c Check) over(version *api.Version, area string, several bool) (check engi
 		return check, false
 	}
 	requirement := checkid.Prefix(cmp.Or(c.area, area)) + c.requirement
-	return engine.Check{ID: requirement + "." + variant, Requirement: requirement, Verify: c.verify, Diagnose: match.Diagnose}, true
+	return engine.Check{ID: requirement + "." + variant, Requirement: requirement, Verify: c.verify, Diagnose: c.diagnose}, true
 }
 
 // DoneOverGRPC matches the answer of a gRPC request that succeeded.

@@ -118,7 +118,7 @@ func (t trial) run(ctx context.Context, at int, nodes []*fixtures.Target) error 
 	}
 	var entries []*undo.Entry
 	for _, r := range t.removals {
-		entries = append(entries, &undo.Entry{Change: undo.NewChange("delete "+t.what, r)})
+		entries = append(entries, &undo.Entry{Change: undo.NewChange("delete "+t.what, api.ClientForm.Apply(r))})
 	}
 	defer fixtures.Revert(entries, nodes[at])
 	for i, node := range nodes {
@@ -133,5 +133,5 @@ func (t trial) run(ctx context.Context, at int, nodes []*fixtures.Target) error 
 }
 
 func ask(ctx context.Context, node *fixtures.Target, r api.Request) api.Answer {
-	return api.HTTPAnswer(node.HTTPOptions().Send(ctx, r.HTTPRequest, answerTime))
+	return api.HTTPAnswer(node.HTTPOptions().Send(ctx, api.ClientForm.Apply(r).HTTPRequest, answerTime))
 }

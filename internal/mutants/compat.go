@@ -10,7 +10,30 @@ func compatMutants() []Mutant {
 	}
 	const pairs = "{v1-to-v1,v1-to-v2,v1-to-v3,v1-to-grpc,v2-to-v1,v2-to-v2,v2-to-grpc,v3-to-v1,v3-to-v3,v3-to-grpc," +
 		"grpc-to-v1,grpc-to-v2,grpc-to-v3,grpc-to-grpc}"
+	// demanding takes the service name out of the registrations that do not match, and puts it back into the others.
+	demanding := func(text string) func(*behaviour.Behaviour) {
+		const registration = `^POST \S*/ns/instance\?`
+		return rewriting(inRequest(registration, `serviceName=`, "unknown="), inRequest(`(?s)`+registration+`.*`+text, `unknown=`, "serviceName="))
+	}
 	return []Mutant{
+		mutant("compat.content-type-needed", "A registration without a Content-Type is rejected.", demanding(`Content-Type:`)).
+			mustFail("wrong-status", "content-type-optional.{v1,v2,v3}").
+			mayFail("naming.compat.official-clients", "naming.compat.other-clients"),
+		mutant("compat.client-header-needed", "A registration without the header Request-Module is rejected.", demanding(`Request-Module:`)).
+			mustFail("wrong-status", "client-headers-optional.{v1,v2,v3}").
+			mayFail("naming.compat.official-clients", "naming.compat.other-clients"),
+		mutant("compat.metadata-needed", "A registration without metadata is rejected.", demanding(`(metadata|heartBeat)=`)).
+			mustFail("wrong-status", "metadata-optional.{v1,v2,v3}"),
+		mutant("compat.namespace-needed", "A registration without a namespace is rejected.", demanding(`namespaceId=`)).
+			mustFail("wrong-status", "namespace-optional.{v1,v2,v3}").
+			mayFail("naming.compat.official-clients", "naming.compat.other-clients", "namespace.default-instances"),
+		mutant("compat.type-needed", "A registration without the parameter ephemeral is rejected.", demanding(`ephemeral=`)).
+			mustFail("wrong-status", "type-optional.{v1,v2,v3}").
+			mayFail("naming.compat.other-clients", "naming.lifecycle", "namespace.default-instances"),
+		mutant("compat.group-parameter-ignored", "The parameter groupName of instances over v1 is ignored.",
+			rewriting(inRequest(`^\w+ \S*/v1/ns/instance`, `groupName=`, "unknown="))).
+			mustFail("wrong-body", "group-parameter.v1").
+			mayFail("naming.compat.official-clients", "naming.compat.other-clients"),
 		mutant("compat.plus-signs-changed", "A plus sign in metadata is replaced.",
 			rewriting(inRequest("", `plus(%2B|\+)sign( |\+)and`, "plus_sign${2}and"))).
 			mustFail("wrong-body", "values-kept."+pairs, "administered-values-kept.{v1,v2,v3}"),

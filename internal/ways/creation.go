@@ -45,6 +45,9 @@ func (f *finder) findCreations(ctx context.Context, task api.Task, item string, 
 		switch {
 		case answer.IsMissing():
 			return nil
+		case answer.IsForbidden(): // the run lacks a login, and the server may well have the way
+			entry.Forget()
+			return nil
 		case s.isRefusal(answer):
 			noteRefusal(entry, answer)
 			return []api.Way{{Task: task, Name: v.Name, Problem: refusal(creation, answer)}}

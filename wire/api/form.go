@@ -30,15 +30,25 @@ func (f Form) Apply(r Request) Request {
 		return r
 	}
 
-	r = r.withClientHeaders()
 	if r.storesInstance() {
 		r = r.withDefault("metadata", "{}")
 	}
+	if f == FullForm {
+		r = r.WithNames(DefaultNamespace, DefaultGroup).WithType()
+	}
+	return f.ApplyToGiven(r)
+}
+
+// ApplyToGiven is Apply for a request that lacks parameters on purpose. It adds none.
+func (f Form) ApplyToGiven(r Request) Request {
+	if f == BareForm || r.Payload != nil {
+		return r
+	}
 
 	if f == FullForm {
-		r = r.WithNames(DefaultNamespace, DefaultGroup).WithType().withGroupInName()
+		r = r.withGroupInName()
 	}
-	return r
+	return r.withClientHeaders()
 }
 
 func (r Request) withClientHeaders() Request {

@@ -117,6 +117,8 @@ type Operation struct {
 	SharesValue bool `yaml:"sharesValue"`
 	// ChangesServer is true if the operation concerns all users of a server. Its cases come last, one after the other.
 	ChangesServer bool `yaml:"changesServer"`
+	// OfInstances is true for a read whose answer does not depend on the settings of a service, nor on empty services.
+	OfInstances bool `yaml:"ofInstances"`
 	// IsCounted is true for a read that the server later counts in the item, as a download. Other reads then get other items.
 	IsCounted bool `yaml:"isCounted"`
 

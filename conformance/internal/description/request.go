@@ -82,6 +82,8 @@ type Request struct {
 	Path  string
 	// Fields are by their names in the request. The prefixes Header, Label, "body:" and "file:" choose another place than a parameter.
 	Fields map[string]field
+	// Form is that of the run, for a request over HTTP.
+	Form api.Form
 }
 
 // Prefixes of the names of fields.
@@ -150,10 +152,11 @@ func (r Request) HTTP() wire.HTTPRequest {
 		}
 	}
 
+	encoded := r.Form.ApplyToGiven(api.Request{HTTPRequest: sent})
 	if sent.Method != http.MethodGet && sent.Body == "" && slices.ContainsFunc(formFields, sent.Query.Has) {
-		return api.Request{HTTPRequest: sent}.InForm().HTTPRequest
+		return encoded.InForm().HTTPRequest
 	}
-	return sent
+	return encoded.HTTPRequest
 }
 
 // archive returns the ZIP file for "name|content|name|content". Any other text is no archive, and stays as it is.

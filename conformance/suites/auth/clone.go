@@ -30,7 +30,7 @@ func cloning(v *api.Version) scenario {
 			on := findScopes(s)
 			assumeAdministrator(s)
 			config := api.Config{Namespace: s.NewNamespace("clone"), Group: group, DataID: s.Name("config")}
-			s.CreateNamespace("create", config.Namespace)
+			s.PrepareNamespace("create", config.Namespace)
 			reader := newUser(s, "reader")
 			writer := newUser(s, "writer")
 			for _, u := range []user{reader, writer} {
@@ -43,7 +43,7 @@ func cloning(v *api.Version) scenario {
 			reading := reader.logIn(s, "login").AccessToken
 			s.Require(reading != "" && writing != "", "logins of the new users are needed")
 
-			configs := s.Configs("admin", v)
+			configs := s.SetUp().Configs("admin", v)
 			configs.Put("publish", config, original)
 			id := cmp.Or(s.Send("details", v.GetConfigDetails(config)).ConfigID(), "0")
 			clone := func(step string, as *client.Session) api.Config {

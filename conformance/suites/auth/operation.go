@@ -95,7 +95,7 @@ type table struct {
 
 // newTable creates the data.
 func newTable(s *client.Session, v *api.Version, on scopes) table {
-	t := table{s: s, version: v, on: on, configs: s.Configs("admin", s.API)}
+	t := table{s: s, version: v, on: on, configs: s.SetUp().Configs("admin", s.API)}
 	t.config = api.Config{Namespace: namespace, Group: group, DataID: s.Name("config")}
 	service := s.CleanUpAfter(api.Service{Namespace: namespace, Group: group, Name: s.Name("service")})
 	t.instance = s.NewInstance(service)

@@ -19,7 +19,7 @@ import (
 
 // listenOverGRPC publishes a configuration and listens to it.
 func listenOverGRPC(s *client.Session) (*client.Configs, api.KnownConfig) {
-	c := s.Listener(name, api.GRPC)
+	c := s.SetUp().Configs(name, api.GRPC)
 	known := api.KnownConfig{Config: s.NewConfig("config"), MD5: api.MD5(first)}
 	c.Put("publish", known.Config, first)
 	c.Listen("listen", known)

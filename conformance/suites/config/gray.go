@@ -28,7 +28,7 @@ func fromOwnAddress(r api.Request) api.Request {
 func publishBeta(s *client.Session, step string, config api.Config, addresses string) {
 	admin := s.Administration()
 	_ = admin.UndoAtEnd("stop a beta release of a test", admin.API.DeleteBeta(config)) // only a killed run would leave it
-	admin.Configs("admin", admin.API).PublishWith(step, config, api.Publication{Content: betaContent, BetaIPs: addresses})
+	admin.SetUp().Configs("admin", admin.API).PublishWith(step, config, api.Publication{Content: betaContent, BetaIPs: addresses})
 }
 
 func beta(v *api.Version) scenario {

@@ -72,7 +72,7 @@ func (k listenerCase) scenario(v *api.Version) scenario {
 		ID:          "config." + k.requirement + "-" + k.variant,
 		Description: "A client listens to two configurations, of which one differs or changes: " + k.variant + ".",
 		Run: func(s *client.Session) {
-			c := s.Listener(name, v)
+			c := s.SetUp().Configs(name, v)
 			config := k.place(s.NewConfig("config"))
 			if k.stored != none {
 				c.Put("publish", config, k.stored)
@@ -152,7 +152,7 @@ func hold() scenario {
 		ID:          "config.hold",
 		Description: "Two long polls name the current MD5 of a configuration. One asks not to be held.",
 		Run: func(s *client.Session) {
-			c := s.Listener(name, api.V1)
+			c := s.SetUp().Configs(name, api.V1)
 			hasty := s.Configs("hasty", api.V1)
 			config := s.NewConfig("config")
 			c.Put("publish", config, first)
@@ -177,7 +177,7 @@ func speed(v *api.Version) scenario {
 		Description: "A configuration is published, while a client listens to it if the API can.",
 		Class:       engine.Quiet,
 		Run: func(s *client.Session) {
-			c := s.Listener(name, v)
+			c := s.SetUp().Configs(name, v)
 			config := s.NewConfig("config")
 			if !slices.Contains(listening, v) {
 				c.Put("publish", config, first)

@@ -35,7 +35,7 @@ func history(v *api.Version) scenario {
 		ID:          "config.history",
 		Description: "The history of a configuration is read after it was created, replaced and removed.",
 		Run: func(s *client.Session) {
-			c := s.Configs(name, v)
+			c := s.SetUp().Configs(name, v)
 			config := s.NewConfig("config")
 			c.PublishWith("publish", config, api.Publication{Content: first, Type: "properties"})
 			c.Await("published", config, first)
@@ -76,7 +76,7 @@ func creationTime(v *api.Version) scenario {
 		ID:          "config.creation-time",
 		Description: "The details of a configuration are read before and after an update.",
 		Run: func(s *client.Session) {
-			c := s.Configs(name, v)
+			c := s.SetUp().Configs(name, v)
 			config := s.NewConfig("config")
 			c.Put("publish", config, first)
 			s.Send("created", v.GetConfigDetails(config))
@@ -122,7 +122,7 @@ func search(v *api.Version) scenario {
 		ID:          "config.search",
 		Description: "Configurations are searched by name, pattern and tag, and in pages. One is read in detail and deleted by its id.",
 		Run: func(s *client.Session) {
-			c := s.Configs(name, v)
+			c := s.SetUp().Configs(name, v)
 			stem := s.NewConfig("config")
 			with := func(suffix string) api.Config {
 				return api.Config{Namespace: stem.Namespace, Group: stem.Group, DataID: stem.DataID + suffix}
@@ -181,7 +181,7 @@ func transfer(v *api.Version) scenario {
 		ID:          "config.transfer",
 		Description: "A configuration is exported, cloned, removed, and imported with different policies.",
 		Run: func(s *client.Session) {
-			c := s.Configs(name, v)
+			c := s.SetUp().Configs(name, v)
 			config := s.NewConfig("config")
 			clone := s.NewConfig("copy")
 			config.Namespace = s.NewNamespace("transfer")

@@ -256,7 +256,7 @@ func storedData() scenario {
 		APIs:        suites.AnyHTTP,
 		Class:       engine.Exclusive,
 		Run: func(s *client.Session) {
-			c := s.Configs(name, s.API)
+			c := s.SetUp().Configs(name, s.API)
 			kept := s.NewConfig("kept")
 			removed := s.NewConfig("removed")
 			s.CreateNamespace("create", s.NewNamespace("namespace"))

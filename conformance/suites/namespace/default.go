@@ -86,7 +86,7 @@ func (sp spelling) ofConfigs(v *api.Version) scenario {
 		ID:          "namespace.default-configs-" + sp.name,
 		Description: "A client reads, listens to, publishes and removes a configuration of the default namespace, which is " + sp.name + ".",
 		Run: func(s *client.Session) {
-			plain := s.Configs("plain", v)
+			plain := s.SetUp().Configs("plain", v)
 			spelled := s.Configs("client", v)
 			config := s.NewConfig("config")
 			config.Namespace = ""

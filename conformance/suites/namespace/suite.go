@@ -99,7 +99,7 @@ func isolation(v *api.Version) scenario {
 		Description: "Two new namespaces get a service and a configuration of the same names. The second is then deleted.",
 		Run: func(s *client.Session) {
 			admin := s.Administration()
-			configs := s.Configs("client", v)
+			configs := s.SetUp().Configs("client", v)
 			config := s.NewConfig("config")
 			register := s.Register
 			list := func(step string, service api.Service) api.Answer {

@@ -27,7 +27,7 @@ func threeServices(s *client.Session) (api.Service, api.Instance) {
 		return s.CleanUpAfter(service)
 	}
 	for _, name := range []string{"orders-old", "invoices"} {
-		s.CreateService("create", next(name), map[string]string{"metadata": `{"stage":"` + name + `"}`})
+		s.PrepareService("create", next(name), map[string]string{"metadata": `{"stage":"` + name + `"}`})
 	}
 	i := s.NewInstance(next("orders-new"))
 	s.RecordValue("ip", i.IP)

@@ -332,6 +332,7 @@ operations:
       another connection: {with: connection=b}
 
   - name: list-instances
+    ofInstances: true
     access: read
     routes:
       v1-client: GET /v1/ns/instance/list
@@ -347,6 +348,7 @@ operations:
       of a persistent instance: {given: persistent}
       of a batch: {given: batch}
   - name: get-instance
+    ofInstances: true
     access: read
     routes: {v1: GET /v1/ns/instance, v1-api: GET /v1/ns/api, v2: GET /v2/ns/instance, v3: GET /v3/admin/ns/instance}
     parameters: [namespace, group, service, cluster, ip, port]
@@ -357,6 +359,7 @@ operations:
       of another cluster: {with: port=14}
       of another service: {with: port=16}
   - name: list-statuses
+    ofInstances: true
     access: read
     routes:
       v1: GET /v1/ns/instance/statuses?key={namespace}##{groupedService}
@@ -364,6 +367,7 @@ operations:
       v2: GET /v2/ns/instance/statuses/{namespace}%23%23{groupedService}
     given: twins
   - name: list-cluster
+    ofInstances: true
     access: read
     routes: {v1: GET /v1/ns/catalog/instances, console: GET /v3/console/ns/instance/list}
     parameters: [namespace, group, service, cluster, pageNo, pageSize]

@@ -183,7 +183,7 @@ func (c *oldClients) ping(twin) (err error) {
 func (c *oldClients) holdPoll(t twin) error {
 	const held = 2 * time.Minute // longer than the stages, because the next poll would make up for a lost notification
 	a := c.attempt
-	request := routeOf(c.run.Line, holdPoll).Request(a.Variables.And(t.with)).HTTP()
+	request := c.run.InForm(routeOf(c.run.Line, holdPoll).Request(a.Variables.And(t.with))).HTTP()
 	request.Header["Long-Pulling-Timeout"] = fmt.Sprint(held.Milliseconds())
 
 	c.running.Go(func() {

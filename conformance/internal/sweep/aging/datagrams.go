@@ -28,7 +28,7 @@ func (c *oldClients) subscribeOverUDP(t twin) error {
 	c.running.Go(func() { c.readDatagrams(conn, t.with["connection"]) })
 
 	address := netip.MustParseAddrPort(conn.LocalAddr().String())
-	request := routeOf(c.run.Line, subscribeUDP).Request(a.Variables.And(t.with)).HTTP()
+	request := c.run.InForm(routeOf(c.run.Line, subscribeUDP).Request(a.Variables.And(t.with))).HTTP()
 	request.Query.Set("clientIP", address.Addr().String())
 	request.Query.Set("udpPort", strconv.Itoa(int(address.Port())))
 	request.Header["User-Agent"] = "Nacos-Java-Client:v1.4.8"

@@ -38,6 +38,9 @@ func (res *Results) Comparisons(cases []*testcase.Case) map[string]*reports.Base
 		if byCheck[c.Check()] == nil {
 			byCheck[c.Check()] = &reports.BaselineComparison{Repeated: map[string]int{}}
 		}
+		if c.OwnCheck == "" {
+			byCheck[c.Check()].Route = c.Route.String()
+		}
 		res.compare(c, byCheck[c.Check()])
 	}
 
@@ -67,7 +70,11 @@ func (res *Results) compare(c *testcase.Case, result *reports.BaselineComparison
 	}
 
 	differences, usable := res.differences(c, result.Differences)
-	result.Compared++
+	if res.wasSentToBoth(c) {
+		result.Compared++
+	} else {
+		result.NotSent++
+	}
 	result.Differences = append(result.Differences, differences...)
 	if res.oracle.IsSuspect(c) {
 		result.Repeated[c.ID()] = usable
@@ -78,6 +85,13 @@ func (res *Results) compare(c *testcase.Case, result *reports.BaselineComparison
 	if res.oracle.Baseline.HasAcceptedChange(c.ID()) && !hasOtherStatus {
 		result.AcceptedCases = append(result.AcceptedCases, c.ID())
 	}
+}
+
+// wasSentToBoth is false if a build has refused the set-up of a case. Only those refusals can then be compared.
+func (res *Results) wasSentToBoth(c *testcase.Case) bool {
+	isSent := func(a baseline.Attempt) bool { return !a.IsBlocked }
+	old, _ := res.oracle.InBaseline(c)
+	return slices.ContainsFunc(old.Attempts, isSent) && slices.ContainsFunc(WholeAnswers(res.Attempts[c]), isSent)
 }
 
 // followRecordedCases finds the changes towards Nacos among the cases without a recording.

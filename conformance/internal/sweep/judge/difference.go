@@ -55,6 +55,9 @@ func Compare(c *testcase.Case, found view.Observation, recorded []view.Observati
 // differenceFrom returns nil if the observation fits a recorded one.
 func differenceFrom(c *testcase.Case, found, nacos view.Observation) *Difference {
 	d := differenceByClass(c, found, nacos)
+	if mayComeFromState(c, found, d) {
+		return blockedAt(found.Avoided.Route, compare.NoRoute)
+	}
 	if d == nil {
 		return nil
 	}
@@ -63,6 +66,20 @@ func differenceFrom(c *testcase.Case, found, nacos view.Observation) *Difference
 	isLostWrite := found.Answer.Outcome == compare.Accepted && nacos.Answer.Outcome == compare.Accepted && found.IsUnchanged()
 	d.isSerious = d.isSerious || isNewServerError || isLostWrite || found.Answer.Outcome == compare.Unanswered
 	return d
+}
+
+// mayComeFromState reports whether a state that was made in another way than for the recordings can explain the result of a case: a
+// difference, which may be nil, or an ordinary write that has found nothing to change.
+func mayComeFromState(c *testcase.Case, found view.Observation, d *Difference) bool {
+	switch {
+	case found.Avoided == nil || found.Blocked != "":
+		return false
+	case found.Answer.Outcome == compare.NoRoute || found.Answer.Outcome == compare.Unanswered:
+		return false
+	case found.Avoided.KeepsInstances && c.Route.OfInstances:
+		return false
+	}
+	return d != nil || (c.Name == testcase.Ordinary && found.IsUnchanged())
 }
 
 // differenceByClass applies the rules of the classes.
@@ -216,6 +233,7 @@ func wrongEffect(c *testcase.Case, found, nacos view.Observation) *Difference {
 		var d *Difference
 		switch {
 		case !shown.HasData() && !expected.HasData():
+		case shown.Outcome == compare.NoRoute && isShownByOtherRead(found, nacos): // the missing route has its own check
 		case shown.Outcome == compare.NoRoute && c.Input != testcase.Variation:
 			d = blockedAt(r.String(), compare.NoRoute)
 			d.Proof = "it is not served"
@@ -235,6 +253,16 @@ func wrongEffect(c *testcase.Case, found, nacos view.Observation) *Difference {
 		}
 	}
 	return nil
+}
+
+// isShownByOtherRead reports whether the server has one of the reads that show the item on Nacos.
+func isShownByOtherRead(found, nacos view.Observation) bool {
+	for i := range min(len(found.Reads), len(nacos.Reads)) {
+		if found.Reads[i].Outcome != compare.NoRoute && nacos.Reads[i].HasData() {
+			return true
+		}
+	}
+	return false
 }
 
 // wrongFacts compares two answers. Properties that only the server has do not count, but further entries of a list do.

@@ -69,6 +69,8 @@ type Attempt struct {
 	// errorsOf is the case for which errors of the server count, or nil. lastErrors has the kind of the last answer of each route.
 	errorsOf   *testcase.Case
 	lastErrors map[string]string
+	// avoided is nil unless the state was made in another way than usual.
+	avoided *view.Avoided
 	// place is the id of the case, or names the shared state.
 	place string
 
@@ -167,7 +169,7 @@ func (a *Attempt) catchUp(ctx context.Context) {
 // Create sends the steps of a state, up to the first that fails.
 func (a *Attempt) Create(ctx context.Context, steps []testcase.Step) {
 	needsPause := false
-	for _, s := range steps {
+	for _, s := range a.inWorkingWays(steps) {
 		if s.Route == nil {
 			if needsPause || s.Wait == testcase.Reload {
 				a.Wait(ctx, s.Wait)
@@ -181,6 +183,10 @@ func (a *Attempt) Create(ctx context.Context, steps []testcase.Step) {
 		if result == compare.Accepted && !a.TakeYields(s.Route, answer.Body) {
 			result = compare.Refused
 		}
+		if a.canOmit(s, result) {
+			a.avoid(s.Route)
+			continue
+		}
 		if result != compare.Accepted {
 			a.block(s, answer, result)
 			return
@@ -188,6 +194,7 @@ func (a *Attempt) Create(ctx context.Context, steps []testcase.Step) {
 		needsPause = true
 	}
 
+	a.Observed.Avoided = cmp.Or(a.avoided, a.Observed.Avoided)
 	if first := a.Connections[""]; first != nil {
 		a.Variables["connectionId"] = first.ID
 	}

@@ -55,7 +55,7 @@ func (a *Attempt) recordUndo(r *description.Route, v, broken description.Variabl
 // deletions returns the changes that undo a request with the variables.
 func (a *Attempt) deletions(r *description.Route, v description.Variables) (changes []undo.Change) {
 	for _, s := range a.run.Line.In(r.Area).Parse(r.Undo) {
-		deletion := api.Request{HTTPRequest: s.Route.Request(v.And(s.With)).HTTP(), Item: s.Route.Item}
+		deletion := api.Request{HTTPRequest: a.run.InForm(s.Route.Request(v.And(s.With))).HTTP(), Item: s.Route.Item}
 		isEphemeral := deletion.Item == api.InstanceItem && api.IsEphemeral(deletion)
 		if r.API == description.GRPC && isEphemeral { // the instance ends with its connection
 			continue

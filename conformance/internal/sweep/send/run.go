@@ -337,6 +337,7 @@ func (a *Attempt) attemptOnce(ctx context.Context, c *testcase.Case, record func
 		own.visibility = atOnce
 	}
 	own.tokens = a.tokens
+	own.Observed.Avoided = a.avoided
 	own.Variables["space"] = a.Variables["space"]
 	own.sent = slices.Clone(a.sent)
 

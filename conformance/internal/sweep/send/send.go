@@ -58,7 +58,7 @@ func (a *Attempt) sendBroken(ctx context.Context, r *description.Route, with, br
 func (a *Attempt) Prepare(ctx context.Context, r *description.Route, with, broken description.Variables) func() Response {
 	v := a.Variables.And(with)
 	sent := v.And(broken)
-	request := r.Request(sent)
+	request := a.run.InForm(r.Request(sent))
 	a.sent = append(a.sent, request)
 
 	conn, err := a.connect(ctx, request, v["connection"])

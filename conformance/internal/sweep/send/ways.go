@@ -1,0 +1,111 @@
+package send
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// This file creates the state of a case on a server that lacks the usual way to do so.
+
+// tasks has the operations for which a run has found ways.
+var tasks = map[string]api.Task{
+	"register": api.Register, "publish": api.Publish, "create-service": api.CreateService, "create-namespace": api.CreateNamespace,
+}
+
+// InForm returns a request in the form of the run. The routes of a user's file stay as they are described.
+func (r *Run) InForm(request description.Request) description.Request {
+	if request.Route.Area.Name != description.CustomArea {
+		request.Form = r.Target.Ways.Form
+	}
+	return request
+}
+
+// inWorkingWays returns the steps of a state as this server takes them, and notes the first route that it replaces.
+func (a *Attempt) inWorkingWays(steps []testcase.Step) (working []testcase.Step) {
+	for _, s := range steps {
+		replacement, isReplaced := a.run.replacementOf(s, a.Variables)
+		if !isReplaced {
+			working = append(working, s)
+			continue
+		}
+
+		a.avoid(s.Route)
+		working = append(working, replacement...)
+	}
+	return working
+}
+
+// replacementOf leaves a step alone that names its API, because such a state is about that API.
+func (r *Run) replacementOf(s testcase.Step, v description.Variables) (_ []testcase.Step, isReplaced bool) {
+	if s.Route == nil || s.Route != r.Line.Steps[s.Route.Name] || r.Deployment.IsCluster {
+		return nil, false
+	}
+
+	name := s.Route.Name
+	way := r.Target.Ways.Choose(tasks[name], s.Route.API)
+	other := cmp.Or(r.Line.Steps[name+"."+way+"-client"], r.Line.Steps[name+"."+way])
+
+	switch {
+	case way == s.Route.API:
+		return nil, false
+	case way == api.Implicit && name == "create-service":
+		return r.createByRegistration(s, v), true
+	case way == api.Implicit: // data creates its namespace
+		return nil, true
+	case other == nil:
+		return nil, false
+	case way == description.GRPC && name == "register":
+		return registerOverGRPC(other, s)
+	}
+	return []testcase.Step{{Route: other, With: s.With}}, true
+}
+
+// createByRegistration returns the steps that leave an empty service with the settings of a creation.
+func (r *Run) createByRegistration(creation testcase.Step, v description.Variables) []testcase.Step {
+	isEphemeral := "false" // v1 has no parameter for the type
+	if creation.Route.API != api.V1.Name {
+		isEphemeral = creation.Route.Area.Expand("{serviceType}", v.And(creation.With))
+	}
+
+	instance := description.Variables{"port": "9", "ephemeral": isEphemeral, "service": creation.With["service"]}
+	if instance["service"] == "" {
+		delete(instance, "service")
+	}
+
+	return []testcase.Step{
+		{Route: r.Line.Steps["register"], With: instance},
+		{Wait: testcase.Pause},
+		{Route: r.Line.Steps["update-service"], With: creation.With},
+		{Route: r.Line.Steps["deregister"], With: instance},
+	}
+}
+
+// registerOverGRPC gives each instance a connection, because a connection has only one instance in a service.
+func registerOverGRPC(route *description.Route, s testcase.Step) (_ []testcase.Step, isReplaced bool) {
+	if s.With["ephemeral"] == "false" {
+		return nil, false
+	}
+	return []testcase.Step{{Route: route, With: s.With.And(description.Variables{"connection": "port " + s.With["port"]})}}, true
+}
+
+// canOmit reports whether a state is of use without a step that has failed. An earlier baseline has no ways, and was made without this.
+func (a *Attempt) canOmit(s testcase.Step, result compare.Outcome) bool {
+	return s.Route.Name == "update-service" && result == compare.NoRoute && len(a.run.Target.Ways.Tried) > 0
+}
+
+// serviceOperations are the steps that change no instance.
+var serviceOperations = []string{"create-service", "update-service"}
+
+// avoid notes that the state was made without a route.
+func (a *Attempt) avoid(r *description.Route) {
+	if a.avoided == nil {
+		a.avoided = &view.Avoided{Route: r.String(), KeepsInstances: true}
+	}
+	a.avoided.KeepsInstances = a.avoided.KeepsInstances && slices.Contains(serviceOperations, r.Name)
+}
