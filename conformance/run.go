@@ -178,6 +178,17 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 	_, env.forbidsInstances = o.Forbidden[string(harm.EphemeralNaming)]
 	cleaner := fixtures.NewCleaner(ctx, 0, o.Source.Target().All()...)
 	announced := announceWarmUp(o.Observer)
+	env.ways = o.waysForWarmUp()
+	warm := env.warmUp(ctx, env.withAPI(o.Source.Target()))
+	if err := d.refusalAfter(warm, o); err != nil && ctx.Err() == nil {
+		announced.Stop()
+		cleaner.Finish()
+		return nil, nil, err
+	}
+	env.warmUpNodes(ctx)
+	env.probeFeatures()
+	announced.Stop()
+
 	if o.ways == nil {
 		o.ways = findWays(ctx, env, o, plan, d)
 		o.ways.earlier = tryEarlierSetUps(ctx, env, o)
@@ -188,16 +199,7 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 		o.Keep.file.Ways = env.ways
 	}
 
-	warm := env.warmUp(ctx, env.withAPI(o.Source.Target()))
-	if err := d.refusalAfter(warm, o); err != nil && ctx.Err() == nil {
-		announced.Stop()
-		cleaner.Finish()
-		return nil, nil, err
-	}
-	env.warmUpNodes(ctx)
-	env.probeFeatures()
 	reach := findReach(ctx, env, o, d.risks, plan.Record())
-	announced.Stop()
 	ctx = reach.inform(ctx)
 	if reach.affected > 0 {
 		if plan, err = planFor(o, d, reach, generated); err != nil {

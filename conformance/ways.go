@@ -26,6 +26,17 @@ type runWays struct {
 	earlier earlierSetUps
 }
 
+// waysForWarmUp returns the best guess before findWays, which needs a server that answers in its usual time.
+func (o Options) waysForWarmUp() api.Ways {
+	switch {
+	case o.ways != nil:
+		return o.ways.used
+	case o.Baseline != nil:
+		return o.Baseline.file.Ways
+	}
+	return api.Ways{Form: api.ClientForm}
+}
+
 // findWays returns the ways for a main run. With a baseline they are the ways of the baseline, so that both builds get the same requests.
 func findWays(ctx context.Context, env environment, o Options, plan *engine.Plan[*fixtures.Target], d deployment) *runWays {
 	w := &runWays{options: allowedWrites(env, o, plan, d)}
@@ -70,6 +81,8 @@ func allowedWrites(env environment, o Options, plan *engine.Plan[*fixtures.Targe
 		Services:   hasNaming && !isForbidden && (slices.Contains(made, string(harm.PersistentNaming)) || (hasSweep && env.IsDisposable())),
 		Configs:    mode != "naming" && slices.Contains(labels, suites.LabelHistory),
 		Namespaces: hasNamespaces && slices.Contains(labels, suites.LabelHistory),
+
+		UnknownNamespace: hasNaming && hasSweep && env.IsDisposable(),
 	}
 }
 

@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"net/http"
 	"sync/atomic"
 	"time"
 
@@ -18,6 +19,9 @@ const (
 	ConfigGroup     = ways.ConfigGroup
 	ConfigNamespace = ways.ConfigGroup
 )
+
+// errorResponse is the payload type of the errors that no handler has made.
+const errorResponse = "ErrorResponse"
 
 // NewConfig returns a configuration with a unique data id, which it records under the name.
 func (s *Session) NewConfig(name string) api.Config {
@@ -56,8 +60,8 @@ type Configs struct {
 	session *Session
 	name    string
 	wrote   atomic.Bool
-	// gaveUp is true when the server has not shown a write in time. Later waits are short, so that the scenario ends.
-	gaveUp bool
+	// wasRefused is true if the server has certainly not applied the last write.
+	wasRefused atomic.Bool
 	// polled is closed when the last long poll has ended.
 	polled chan struct{}
 	// writer is nil unless the client is of a session of SetUp, and must write in another way. isSetUp is true in the rehearsal of a Publisher.
@@ -170,18 +174,29 @@ func (c *Configs) Write(step string, r api.Request) api.Answer {
 	if c.Connection != nil && (a.Acknowledged() || a.IsMissing()) {
 		c.session.LeavesHistory()
 	}
+
+	isClientError := a.Status >= http.StatusBadRequest && a.Status < http.StatusInternalServerError
+	c.wasRefused.Store(isClientError || a.LacksRoute() || a.Type == errorResponse)
+
 	c.session.Require(!a.IsMissing(), "a response to %q is needed: %s", c.name+"."+step, a.Err)
 	return a
 }
 
 // Sample sends a read of a configuration as one sample of a series.
 func (c *Configs) Sample(series string, r api.Request) api.ServedConfig {
+	served, _ := c.sample(series, r)
+	return served
+}
+
+func (c *Configs) sample(series string, r api.Request) (api.ServedConfig, api.Answer) {
 	s := c.session
 	if c.Connection != nil {
-		return c.API.ServedConfig(c.Connection.exchange(reports.KindSample, series, r), nil)
+		answer := c.Connection.exchange(reports.KindSample, series, r)
+		return c.API.ServedConfig(answer, nil), answer
 	}
+
 	x := s.exchange(s.ctx, reports.KindSample, c.name+"."+series, r)
-	return c.API.ServedConfig(api.HTTPAnswer(x), x.ResponseHeader)
+	return c.API.ServedConfig(api.HTTPAnswer(x), x.ResponseHeader), api.HTTPAnswer(x)
 }
 
 // Await reads until the configuration has the content. The empty content stands for "not found".
@@ -199,16 +214,28 @@ func (c *Configs) AwaitRead(series string, r api.Request, content string) {
 
 // AwaitUntil is AwaitRead with a condition.
 func (c *Configs) AwaitUntil(series string, r api.Request, holds func(api.ServedConfig) bool) {
-	wait := c.session.ConfigPatience()
+	start := c.session.Now()
 	seen := false
-	if c.gaveUp {
-		wait = VisibleWithin()
-	}
-	c.session.Watch(wait, func() bool {
-		seen = holds(c.Sample(series, r))
-		return seen
+	c.session.Watch(c.patience(), func() bool {
+		served, answer := c.sample(series, r)
+		seen = holds(served)
+
+		lacksHandler := answer.Type == errorResponse && c.session.Now().Sub(start) > VisibleWithin()
+		return seen || lacksHandler
 	})
-	c.gaveUp = c.gaveUp || !seen
+
+	if !seen && !c.wasRefused.Load() {
+		c.session.gaveUpOnConfigs.Store(true)
+	}
+}
+
+// patience returns how long the client waits for the effect of a write. It is short after a refusal, and after a wait in vain, so that
+// the scenario ends.
+func (c *Configs) patience() time.Duration {
+	if c.wasRefused.Load() || c.session.gaveUpOnConfigs.Load() {
+		return VisibleWithin()
+	}
+	return c.session.ConfigPatience()
 }
 
 // ConfigPatience returns how long to wait for the effect of a write. One thread of Nacos brings all writes into its cache, so a cold

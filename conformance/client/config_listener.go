@@ -19,7 +19,10 @@ const (
 // Listen listens to configurations as the clients of the version do: over gRPC, or with a long poll of 30 s.
 func (c *Configs) Listen(step string, known ...api.KnownConfig) {
 	if c.Connection != nil {
-		c.Send(step, api.Listen(true, known...))
+		answer := c.Send(step, api.Listen(true, known...))
+		if answer.Type == errorResponse { // no notification will come
+			c.session.gaveUpOnConfigs.Store(true)
+		}
 		return
 	}
 	const hold = 30 * time.Second
@@ -56,12 +59,18 @@ func (c *Configs) Poll(step string, r api.Request) {
 // AwaitChange runs cause, and then waits until the listener has been notified.
 func (c *Configs) AwaitChange(cause func()) {
 	s := c.session
-	d := c.session.ConfigPatience()
 	if c.Connection != nil {
-		c.Connection.AwaitNext(ConfigChange, d, cause)
+		before := c.Connection.count(ConfigChange)
+		cause()
+
+		if !c.Connection.AwaitCount(ConfigChange, before+1, c.patience()) {
+			s.gaveUpOnConfigs.Store(true)
+		}
 		return
 	}
+
 	cause()
+	d := c.patience()
 	if s.rehearsal != nil {
 		s.Sleep(d)
 		return

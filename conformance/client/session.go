@@ -62,8 +62,9 @@ type state struct {
 	standIns   map[string]*Connection // see standIn
 	unmet      error                  // the prerequisite that ended the scenario
 
-	waitedInVain atomic.Bool // see AwaitVisible
-	missedAnswer atomic.Bool // of any request, which the server may still carry out
+	waitedInVain    atomic.Bool // see AwaitVisible
+	gaveUpOnConfigs atomic.Bool // see Configs.patience
+	missedAnswer    atomic.Bool // of any request, which the server may still carry out
 }
 
 // Run runs a scenario over a version of the HTTP API and then undoes its changes on the server. For api.AnyHTTP the target

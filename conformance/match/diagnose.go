@@ -37,8 +37,13 @@ func Diagnose(f engine.Failure) (engine.Diagnosis, bool) {
 }
 
 func (d diagnosis) diagnose() (engine.Diagnosis, bool) {
+	steps := d.stepsUpToFailure()
+	if d.Result.Verdict == reports.Fail && d.examined.isExchange() && d.lacksRoute(d.examined) { // no earlier step can explain that
+		steps = append([]Answer{d.examined}, steps...)
+	}
+
 	for _, search := range []func(Answer) (reports.Deviation, bool){d.missingIn, d.refusalIn} {
-		for _, step := range d.stepsUpToFailure() {
+		for _, step := range steps {
 			if found, is := search(step); is {
 				found.Consequence = d.consequenceOf(step)
 				return engine.Diagnosis{Deviation: found, Event: step.Event.Ref()}, true

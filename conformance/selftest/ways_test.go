@@ -158,15 +158,16 @@ func TestACheckOverGRPCNeedsNoHTTP(t *testing.T) {
 	testenv.Long(t)
 	synctest.Test(t, func(t *testing.T) {
 		target := behindProxy(t, *startInMemory(t, line).Target(), "/v1/", "/v2/")
-		run := reports.Assemble(record(t, conformance.Options{Source: fixtures.NewRemote(&target), Options: engine.Options{Tiers: usualTiers}}))
+		overGRPC := engine.Options{Tiers: usualTiers, Labels: "transport:grpc"}
+		run := reports.Assemble(record(t, conformance.Options{Source: fixtures.NewRemote(&target), Options: overGRPC}))
 
 		g := NewWithT(t)
 		g.Expect(run.Exit).To(Equal(reports.ExitFailed))
-		g.Expect(run.Summary.Verdicts[reports.Fail]).To(BeZero(), "%v", titlesOf(run))
 
-		for _, id := range notPassed(run) {
-			if strings.Contains(id, "grpc") && !aboutBoth.MatchString(id) {
-				t.Errorf("%s needs HTTP", id)
+		for _, c := range run.Checks {
+			needsHTTP := c.Verdict == reports.Undeclared && strings.Contains(c.ID, "grpc") && !aboutBoth.MatchString(c.ID)
+			if needsHTTP || c.Verdict == reports.Fail || c.Verdict == reports.Untestable {
+				t.Errorf("%s is %s: %s", c.ID, c.Verdict, c.Reason)
 			}
 		}
 	})
@@ -263,4 +264,21 @@ func TestAMissingReadHidesNoWrongList(t *testing.T) {
 
 	run := runChanged(t, change, "naming.lifecycle.view-names-service.v1")
 	NewWithT(t).Expect(run.Findings).To(ConsistOf(And(HaveField("Blocks", BeEmpty()), HaveField("Title", ContainSubstring("name")))))
+}
+
+func TestTheSweepSendsItsCasesToAServerWithOneNamespace(t *testing.T) {
+	testenv.Long(t)
+	const statuses = "naming.sweep.list-statuses.v1"
+
+	oneNamespace := func(b *behaviour.Behaviour) {
+		b.Mutation.Rewrites = []behaviour.Rewrite{{When: `^POST \S*/ns/instance\?\S*namespaceId=tck`, Old: `serviceName=`, New: "unknown="}}
+	}
+
+	g := NewWithT(t)
+	_, old := build{change: oneNamespace}.test(t, nil, statuses)
+	run, _ := build{change: oneNamespace}.test(t, old, statuses)
+	g.Expect(run.Exit).To(Equal(reports.ExitExpected))
+
+	compared := run.Checks[slices.IndexFunc(run.Checks, func(c reports.CheckResult) bool { return c.ID == statuses })].Baseline
+	g.Expect(compared.Compared).To(BeNumerically(">", compared.NotSent))
 }

@@ -14,27 +14,52 @@ func (f *finder) findServices(ctx context.Context) []api.Way {
 		return nil
 	}
 
-	return f.findCreations(ctx, api.CreateService, "service", func(v *api.Version, name string) (creation, deletion api.Request) {
+	tried := f.findCreations(ctx, api.CreateService, "service", func(v *api.Version, name string) (creation, deletion api.Request) {
 		service := api.Service{Name: name}
 		return v.CreateService(service, nil), v.DeleteService(service)
 	})
+	return append(tried, api.Way{Task: api.CreateService, Name: api.Implicit})
 }
 
 // findNamespaces returns the ways to create a namespace.
-func (f *finder) findNamespaces(ctx context.Context) []api.Way {
-	if !f.Namespaces {
-		return nil
+func (f *finder) findNamespaces(ctx context.Context) (tried []api.Way) {
+	if f.Namespaces {
+		tried = f.findCreations(ctx, api.CreateNamespace, "namespace", func(v *api.Version, name string) (creation, deletion api.Request) {
+			return v.CreateNamespace(name), v.DeleteNamespace(name)
+		})
 	}
 
-	return f.findCreations(ctx, api.CreateNamespace, "namespace", func(v *api.Version, name string) (creation, deletion api.Request) {
-		return v.CreateNamespace(name), v.DeleteNamespace(name)
-	})
+	if !f.Namespaces && !f.UnknownNamespace {
+		return nil
+	}
+	return append(tried, api.Way{Task: api.CreateNamespace, Name: api.Implicit, Problem: f.refusalOfUnknownNamespace(ctx)})
+}
+
+// refusalOfUnknownNamespace returns "" unless the server refuses an instance only because nobody has created its namespace.
+func (f *finder) refusalOfUnknownNamespace(ctx context.Context) string {
+	v := f.usual()
+	if !f.UnknownNamespace || !f.instances.Works(api.Register, v.Name) {
+		return ""
+	}
+
+	i := f.newInstance(v, f.form)
+	i.Service.Namespace = "tck-ways-" + f.id
+	s := f.newSender(ctx, v, f.form, "")
+	noteRefusal := s.prepareCleanup(i)
+
+	answer := s.write(ctx, v.Register(i))
+	if !s.isRefusal(answer) {
+		return ""
+	}
+
+	noteRefusal(answer)
+	return refusal(v.Register(i), answer)
 }
 
 // requestsFor returns the requests for an item with a name.
 type requestsFor func(v *api.Version, name string) (creation, deletion api.Request)
 
-// findCreations ends with api.Implicit, which needs no request of its own.
+// findCreations tries each version of the API for administrators.
 func (f *finder) findCreations(ctx context.Context, task api.Task, item string, requests requestsFor) []api.Way {
 	tried := sideBySide(f.versions(forAdministrators), func(v *api.Version) []api.Way {
 		creation, deletion := requests(v, fmt.Sprintf("tck-ways-%s-%s", v.Name, f.id))
@@ -55,5 +80,5 @@ func (f *finder) findCreations(ctx context.Context, task api.Task, item string, 
 
 		return []api.Way{{Task: task, Name: v.Name}}
 	})
-	return append(slices.Concat(tried...), api.Way{Task: task, Name: api.Implicit})
+	return slices.Concat(tried...)
 }

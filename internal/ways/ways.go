@@ -24,6 +24,8 @@ type Options struct {
 	// Instances allows ephemeral instances, Configs configurations, whose history stays, Services empty services, which a cluster keeps
 	// with Raft, and Namespaces namespaces.
 	Instances, Configs, Services, Namespaces bool
+	// UnknownNamespace allows an ephemeral instance in a namespace that nobody has created. Without it, that is assumed to work.
+	UnknownNamespace bool
 	// Has reports whether the server has a feature; see fixtures.Features. Without it, Find tries Target.API, or else v1, and gRPC.
 	Has func(feature string) bool
 	// Form is the only form to try, for a run that must send the same requests as another one. It may be nil.
@@ -38,6 +40,7 @@ func Find(ctx context.Context, target *fixtures.Target, o Options) api.Ways {
 
 	form, tried := f.findInstances(ctx)
 	f.form = form
+	f.instances = api.Ways{Tried: tried}
 
 	others := sideBySide([]func(context.Context) []api.Way{f.findConfigs, f.findServices, f.findNamespaces},
 		func(find func(context.Context) []api.Way) []api.Way { return find(ctx) })
@@ -51,8 +54,9 @@ type finder struct {
 	http   *wire.HTTPClient
 	// id ends all names.
 	id string
-	// form is that of the requests after those for instances.
-	form api.Form
+	// form and instances are the results of the first step, which the others use.
+	form      api.Form
+	instances api.Ways
 
 	mu      sync.Mutex
 	changes []*undo.Entry

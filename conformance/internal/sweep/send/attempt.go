@@ -184,7 +184,7 @@ func (a *Attempt) Create(ctx context.Context, steps []testcase.Step) {
 			result = compare.Refused
 		}
 		if a.canOmit(s, result) {
-			a.avoid(s.Route)
+			a.avoid(s)
 			continue
 		}
 		if result != compare.Accepted {

@@ -3,6 +3,7 @@
 package send
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"fmt"
@@ -28,7 +29,8 @@ import (
 const (
 	// mostCases is how many cases of a scenario are under way. Nearly all of them wait.
 	mostCases = 128
-	// mostKeptCases is mostCases for a run that keeps whole answers, and has several times as many attempts.
+	// mostKeptCases is mostCases for a run that keeps whole answers, and has several times as many attempts. It also holds for the
+	// repetitions on a server that ends with the run, each of which waits for seconds.
 	mostKeptCases = 640
 	// mostRequests is how many of them have a request on the server, so that the timed scenarios beside them are not disturbed.
 	mostRequests = 3
@@ -150,10 +152,23 @@ func (r *Run) repeatDiffering(ctx context.Context, differing []*testcase.Case, r
 		}
 	}
 
-	for _, cases := range [][]*testcase.Case{first, later} {
-		for range judge.Repetitions {
-			cases = r.Round(ctx, cases, LongWaits, record)
+	if r.Deployment.IsStarted && !r.keepsAnswers() {
+		r.places = make(chan struct{}, mostKeptCases)
+	}
+
+	// Each round waits for seconds, so the first cases get their second repetition in the round that gives the later cases their first.
+	first = r.Round(ctx, first, LongWaits, record)
+	repetitions := map[*testcase.Case]int{}
+	for _, c := range first {
+		repetitions[c] = 1
+	}
+
+	for pending := slices.Concat(first, later); len(pending) > 0 && ctx.Err() == nil; {
+		pending = r.Round(ctx, pending, LongWaits, record)
+		for _, c := range pending {
+			repetitions[c]++
 		}
+		pending = slices.DeleteFunc(pending, func(c *testcase.Case) bool { return repetitions[c] == judge.Repetitions })
 	}
 }
 
@@ -233,6 +248,7 @@ func (a *Attempt) createShared(ctx context.Context, state sharedState, steps []t
 	if state.hasOwnSpace {
 		a.Variables["space"] = a.Variables["id"]
 	}
+	a.chooseNamespace(state.area)
 
 	began := time.Now()
 	// Not every server keeps instances for as long as their metadata asks, and no recording would show that they have expired.
@@ -337,7 +353,8 @@ func (a *Attempt) attemptOnce(ctx context.Context, c *testcase.Case, record func
 		own.visibility = atOnce
 	}
 	own.tokens = a.tokens
-	own.Observed.Avoided = a.avoided
+	own.chooseNamespace(c.Route.Area)
+	own.Observed.Avoided = cmp.Or(a.avoided, own.avoided)
 	own.Variables["space"] = a.Variables["space"]
 	own.sent = slices.Clone(a.sent)
 

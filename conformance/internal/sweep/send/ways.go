@@ -26,6 +26,18 @@ func (r *Run) InForm(request description.Request) description.Request {
 	return request
 }
 
+// chooseNamespace puts the instances of an attempt into the default namespace, if the server refuses a namespace that nobody has created.
+// The names of their groups and services still keep the attempts apart.
+func (a *Attempt) chooseNamespace(area *description.Area) {
+	isRefused := a.run.Target.Ways.Problem(api.CreateNamespace, api.Implicit) != ""
+	if !isRefused || area.Name != description.NamingArea || a.Variables["namespace"] != "" {
+		return
+	}
+
+	a.Variables["namespace"] = api.DefaultNamespace
+	a.avoided = &view.Avoided{Route: a.run.Line.Steps["create-namespace"].String(), KeepsInstances: true}
+}
+
 // inWorkingWays returns the steps of a state as this server takes them, and notes the first route that it replaces.
 func (a *Attempt) inWorkingWays(steps []testcase.Step) (working []testcase.Step) {
 	for _, s := range steps {
@@ -35,7 +47,7 @@ func (a *Attempt) inWorkingWays(steps []testcase.Step) (working []testcase.Step)
 			continue
 		}
 
-		a.avoid(s.Route)
+		a.avoid(s)
 		working = append(working, replacement...)
 	}
 	return working
@@ -96,16 +108,20 @@ func registerOverGRPC(route *description.Route, s testcase.Step) (_ []testcase.S
 
 // canOmit reports whether a state is of use without a step that has failed. An earlier baseline has no ways, and was made without this.
 func (a *Attempt) canOmit(s testcase.Step, result compare.Outcome) bool {
-	return s.Route.Name == "update-service" && result == compare.NoRoute && len(a.run.Target.Ways.Tried) > 0
+	ways := a.run.Target.Ways
+	lacksSettings := s.Route.Name == "update-service" && result == compare.NoRoute && len(ways.Tried) > 0
+	lacksNamespace := s.With["namespace"] != "" && result == compare.Refused && ways.Problem(api.CreateNamespace, api.Implicit) != ""
+	return lacksSettings || (lacksNamespace && s.Route.Name == "register")
 }
 
 // serviceOperations are the steps that change no instance.
 var serviceOperations = []string{"create-service", "update-service"}
 
-// avoid notes that the state was made without a route.
-func (a *Attempt) avoid(r *description.Route) {
+// avoid notes that the state was made without a step. An instance in another namespace is in no list of the state.
+func (a *Attempt) avoid(s testcase.Step) {
+	r := s.Route
 	if a.avoided == nil {
 		a.avoided = &view.Avoided{Route: r.String(), KeepsInstances: true}
 	}
-	a.avoided.KeepsInstances = a.avoided.KeepsInstances && slices.Contains(serviceOperations, r.Name)
+	a.avoided.KeepsInstances = a.avoided.KeepsInstances && (slices.Contains(serviceOperations, r.Name) || s.With["namespace"] != "")
 }
