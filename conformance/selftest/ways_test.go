@@ -84,6 +84,7 @@ func scenariosByRoute(log *reports.Log) map[string][]string {
 var aboutBoth = regexp.MustCompile(`^naming\.(heartbeat|health|metadata|protection|exclusivity|operator|service)\.|^(auth|ops|namespace)\.|` +
 	`^naming\.lifecycle\.(deregistration-of-others|apis-stand-apart|one-kind-per-service|connection-close-unsubscribes|reset-keeps-client|` +
 	`disabled-not-listed)|^naming\.discovery\.(subscriber|enabled-state-pushed)|^config\.(beta|tag|unknown-tag|listeners-listed|listened-listed)|` +
+	`^naming\.(selection\.updated-weight|connection\.client-data|redo\.uninterrupted)|http-cannot|grpc-updated|` +
 	`persistent-grpc|reset|grpc-list$|-to-|^naming\.cluster\.`)
 
 // TestALackingRouteStopsOnlyTheChecksThatNeedIt takes away each route in turn that a scenario sends.
@@ -158,7 +159,7 @@ func TestACheckOverGRPCNeedsNoHTTP(t *testing.T) {
 	testenv.Long(t)
 	synctest.Test(t, func(t *testing.T) {
 		target := behindProxy(t, *startInMemory(t, line).Target(), "/v1/", "/v2/")
-		overGRPC := engine.Options{Tiers: usualTiers, Labels: "transport:grpc"}
+		overGRPC := engine.Options{Tiers: usualTiers, Labels: "transport:grpc || area:push"}
 		run := reports.Assemble(record(t, conformance.Options{Source: fixtures.NewRemote(&target), Options: overGRPC}))
 
 		g := NewWithT(t)

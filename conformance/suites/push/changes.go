@@ -24,12 +24,13 @@ func changes(t transport) scenario {
 		Description: "A client subscribes a service with an instance. At once, two others register and the first one deregisters. Then one registers with other metadata five times a second, and at last twice in a row.",
 		APIs:        t.apis,
 		Run: func(s *client.Session) {
+			subscriber := s
 			s = s.SetUp()
 			first := s.NewInstanceAs("first", s.NewServiceIn("public", "changing"))
 			second := s.NewInstance(first.Service)
 			third := s.NewInstanceAs("third", first.Service)
 			s.Register("register", first)
-			_, repeat := t.subscribe(s, "a", first.Service)
+			_, repeat := t.subscribe(subscriber, "a", first.Service)
 			s.WaitOutVisibilityLimit() // the push for the subscription would be counted below
 			s.Mark("changes")
 			s.Parallel(
