@@ -9,6 +9,44 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
+// restartable is a source that can start its server again after a crash.
+type restartable interface {
+	RestartAfterCrash(ctx context.Context) error
+}
+
+// restartsAfterCrash is false for repetitions and controls, which must show a crash to their caller.
+func (o Options) restartsAfterCrash() bool {
+	_, canRestart := o.Source.(restartable)
+	return o.RestartAfterCrash && canRestart && o.round == nil && !o.isControl
+}
+
+// restarterFor returns the function for engine.Session.RestartAfterCrash, or nil. It must be called after the preparations of a run:
+// a server that has crashed during them seems to lack features, which would give false verdicts after its restart.
+func restarterFor(ctx context.Context, o Options, env environment) func(context.Context) error {
+	if !o.restartsAfterCrash() {
+		return nil
+	}
+	if err := env.checkAlive(ctx); err != nil {
+		return nil
+	}
+
+	return func(ctx context.Context) error {
+		if err := o.Source.(restartable).RestartAfterCrash(ctx); err != nil {
+			return err
+		}
+
+		env.warmUp(ctx, env.withAPI(env.Target()))
+		return env.checkAlive(ctx)
+	}
+}
+
+func (e environment) checkAlive(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
+
+	return e.Alive(ctx)
+}
+
 // Control is what the old build has done under the load of a run that has lost its server.
 type Control struct {
 	// Runs is the number of runs on the old build, with the last run.

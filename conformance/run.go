@@ -56,6 +56,9 @@ type Options struct {
 	Fresh Build
 	// OneBuildAtATime is for builds that must not run side by side, because they share a database, a port or a directory.
 	OneBuildAtATime bool
+	// RestartAfterCrash makes the run start a crashed server again, and decide the other checks. It still ends with reports.ExitTarget.
+	// It has no effect on a server that the run cannot restart.
+	RestartAfterCrash bool
 	// Header is the first record of the log.
 	Header reports.Header
 	// Expectations list the known failures of the server.
@@ -186,7 +189,7 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 		return nil, nil, err
 	}
 	env.warmUpNodes(ctx)
-	env.probeFeatures()
+	env.probeFeatures(o)
 	announced.Stop()
 
 	if o.ways == nil {
@@ -232,7 +235,7 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 	log, err := engine.Run(client.WithQueues(ctx), engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
 		Expectations: slices.Concat(o.Expectations, excuses(o, defects), forEarlierFile(o, planned)), Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
-		Doubt: o.Source.Target().Interruption, Confirm: confirmerFor(plainCtx, given),
+		Doubt: o.Source.Target().Interruption, Confirm: confirmerFor(plainCtx, given), RestartAfterCrash: restarterFor(ctx, o, env),
 	})
 	return log, plan, err
 }

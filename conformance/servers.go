@@ -85,6 +85,10 @@ func (e environment) WithServer(ctx context.Context, s engine.Server, use func(c
 	start := Build(func(ctx context.Context) (fixtures.Source, error) {
 		return e.Source.(fixtures.FurtherSource).StartFurther(ctx, fixtures.ServerSettings(s))
 	})
+	if err := checkFurther(e.Source, s); err != nil {
+		return engine.Untestable("a further server (%s) is needed: %w", s.Name, err)
+	}
+
 	source, err := start.withRetries(ctx)
 	if err != nil {
 		return engine.Untestable("a further server (%s) is needed: %w", s.Name, err)
@@ -100,7 +104,7 @@ func (e environment) WithServer(ctx context.Context, s engine.Server, use func(c
 	further.Source = furtherSource{Source: source, first: e}
 	switch {
 	case s.HasSettings(): // a warm-up would count against the limits among the settings
-	case s.Name == switchesServer:
+	case s.Name == switchesServer || s.ReplacesCrashed():
 		further.warmUp(ctx, further.withAPI(target))
 	default:
 		further.loadClasses(ctx)
@@ -122,9 +126,11 @@ type furtherSource struct {
 func (s furtherSource) Feature(name string) fixtures.Support { return s.first.Source.Feature(name) }
 func (s furtherSource) FeatureAnswer(name string) string     { return s.first.FeatureAnswer(name) }
 
-// probeFeatures asks the first server about all features if further servers will need the answers. It may be restarting by then.
-func (e environment) probeFeatures() {
-	if e.CanStartNew() || checkFurther(e.Source, engine.Server{}) != nil {
+// probeFeatures asks the first server about all features if further or restarted servers will need the answers. It may be restarting
+// by then, or have crashed.
+func (e environment) probeFeatures(o Options) {
+	hasFurther := !e.CanStartNew() && checkFurther(e.Source, engine.Server{}) == nil
+	if !hasFurther && !o.restartsAfterCrash() {
 		return
 	}
 	for _, name := range fixtures.Features() {

@@ -34,7 +34,7 @@ func WriteAnnotations(w io.Writer, run *Run) error {
 	}
 
 	for _, s := range run.Statements {
-		if s.Topic == TopicCrashes {
+		if s.Topic == TopicCrashes || s.Topic == TopicRestarts {
 			b.WriteString(annotation(false, "A server has crashed", s.Text))
 		}
 	}

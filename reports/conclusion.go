@@ -85,7 +85,9 @@ func (r *Run) doubts() []string {
 	for _, pattern := range r.Unmatched {
 		doubts = append(doubts, fmt.Sprintf("known failure %q matches no check: correct or remove it", pattern))
 	}
-	if r.Stop != nil {
+	if r.Stop != nil && r.hasStatement(TopicRestarts) {
+		doubts = append(doubts, r.Stop.Reason)
+	} else if r.Stop != nil {
 		doubts = append(doubts, "not complete: "+r.Stop.Reason)
 	}
 	if r.hasOnlyKeptAnswers() {

@@ -44,6 +44,18 @@ func (p *Progress) Repeating(checks int, purpose string) {
 	fmt.Fprintf(p.out, "%3.0fs  running %s again %s\n", time.Since(p.start).Seconds(), number(checks, "check"), purpose)
 }
 
+// Restarting prints why a server is started again.
+func (p *Progress) Restarting(reason string) {
+	clearLine := ""
+	if p.terminal {
+		clearLine = "\r\x1b[K"
+	}
+
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	fmt.Fprintf(p.out, "%s%3.0fs  starting a server again: %s\n", clearLine, time.Since(p.start).Seconds(), plaintext.Line(reason))
+}
+
 // RunStarted prints the plan and starts the display.
 func (p *Progress) RunStarted(plan Plan) {
 	p.mu.Lock()
@@ -128,7 +140,11 @@ func (p *Progress) show() {
 		case <-p.quit:
 			return
 		case now := <-ticker.C:
-			fmt.Fprint(p.out, before+p.line(now)+after)
+			line := p.line(now)
+
+			p.mu.Lock() // Restarting writes too
+			fmt.Fprint(p.out, before+line+after)
+			p.mu.Unlock()
 		}
 	}
 }

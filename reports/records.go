@@ -2,6 +2,7 @@ package reports
 
 import (
 	"runtime"
+	"slices"
 	"time"
 )
 
@@ -165,10 +166,10 @@ const (
 	OutcomeUnsupported Outcome = "unsupported" // the expectations file says that the server lacks a needed feature
 	OutcomeUndeclared  Outcome = "undeclared"  // the server lacks a needed feature, and the expectations file does not say so
 	OutcomeBroken      Outcome = "broken"      // the scenario has a defect
-	OutcomeStopped     Outcome = "stopped"     // the run ended first
+	OutcomeStopped     Outcome = "stopped"     // the run ended first, or a crash has spoiled the recording
 )
 
-// TimelineEnd closes the recording of one timeline.
+// TimelineEnd closes the recording of one timeline. After a crash, a second end with OutcomeStopped can replace it.
 type TimelineEnd struct {
 	Timeline string        `json:"timeline"`
 	Started  time.Duration `json:"started"`
@@ -198,7 +199,7 @@ const (
 	CauseLogCut      Cause = "log-cut"     // the stored log is incomplete
 )
 
-// Stop says that the recording ended before its plan did.
+// Stop says that the recording ended before its plan did, or that it went on after a crash.
 type Stop struct {
 	Cause Cause         `json:"cause"`
 	At    time.Duration `json:"at"`
@@ -337,6 +338,9 @@ func (l *Log) Append(record Record) {
 	case Lateness:
 		l.Lateness = append(l.Lateness, r)
 	case TimelineEnd:
+		if r.Outcome == OutcomeStopped { // copies of the log keep their ends
+			l.Ends = slices.DeleteFunc(slices.Clone(l.Ends), func(e TimelineEnd) bool { return e.Timeline == r.Timeline })
+		}
 		l.Ends = append(l.Ends, r)
 	case Stop:
 		l.Stop = &r

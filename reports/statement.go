@@ -22,6 +22,9 @@ type Statement struct {
 // TopicCrashes is the topic of the warnings about the crashes of two builds. They are annotations too, because their run can pass.
 const TopicCrashes = "crashes"
 
+// TopicRestarts is the topic of the warning of a run that has gone on after crashes.
+const TopicRestarts = "restarts-after-crashes"
+
 // StatementKind says where reports show a statement.
 type StatementKind string
 

@@ -11,6 +11,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -58,6 +59,35 @@ func TestACrashCountsUnlessTheOldBuildCrashesToo(t *testing.T) {
 			if test.keptLogs > 0 {
 				g.Expect(os.ReadFile(filepath.Join(out, "annotations.txt"))).To(ContainSubstring("::warning title=A server has crashed"))
 			}
+		})
+	}
+}
+
+func TestWithoutBaseARunGoesOnAfterACrash(t *testing.T) {
+	testenv.Long(t)
+	testenv.Repetitive(t)
+	testenv.Program(t, "sh")
+	t.Parallel()
+
+	// The server ends at the first request for a history, or at each.
+	for name, test := range map[string]struct{ crashes, says string }{
+		"once":   {"1", "Scenarios without another recording: 0."},
+		"always": {"*", "it happened again with only one scenario running: sweep.config"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			g := NewWithT(t)
+			out := t.TempDir()
+			known := filepath.Join(out, "known.yaml")
+			command := crashingBuild(t, test.crashes) + "; echo 'panic: no history'; seq 10; exit 2"
+
+			r := run(t, "conformance", "--select", "config.sweep.list-history.v1,naming.sweep.list-services.v1-client", "--process", command,
+				"--out", out, "--write-expectations", known)
+
+			g.Expect(r.code).To(Equal(reports.ExitTarget), r.stdout+r.stderr)
+			g.Expect(strings.Join(strings.Fields(r.stdout), " ")).To(And(ContainSubstring("panic: no history"), ContainSubstring(test.says)))
+			g.Expect(known).NotTo(BeAnExistingFile())
+			g.Expect(filepath.Join(out, conformance.BaselineFile)).NotTo(BeAnExistingFile())
 		})
 	}
 }

@@ -119,7 +119,7 @@ func (b *evaluation) isDueToSlowness(c Check, assertion int, code string) bool {
 	if took := waited(b.slowest(c.Scenarios)); took > b.trust.bound() && !c.WithFaults {
 		h.tolerance = took
 	}
-	isRepeated := slices.ContainsFunc(c.Scenarios, func(id string) bool { return id != firstRecording(id) })
+	isRepeated := slices.ContainsFunc(c.Scenarios, func(id string) bool { return id != repeatedRecording(id) })
 	if isTimed && isRepeated && b.unsteady(c) {
 		h.tolerance = max(h.tolerance, backgroundDelay)
 	}

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 
@@ -69,6 +70,8 @@ type evaluation struct {
 	ends    map[string]reports.TimelineEnd
 	events  map[string][]reports.Event
 	read    decodeCache
+	// replacements are the results of recordingsAfterCrashes.
+	replacements map[string]string
 	// checks are all that are being evaluated.
 	checks []Check
 	// asserted has the results of neighbours.
@@ -83,8 +86,10 @@ func newEvaluation(log *reports.Log, trust LatenessPolicy) *evaluation {
 		log: log, trust: trust,
 		planned: make(map[string]reports.PlannedCheck, len(log.Plan.Checks)),
 		ends:    map[string]reports.TimelineEnd{},
-		survey:  &survey{events: slices.Values(log.Events)},
+
+		replacements: recordingsAfterCrashes(log),
 	}
+	b.survey = &survey{events: b.unspoiled(slices.Values(log.Events))}
 	for _, c := range log.Plan.Checks {
 		b.planned[c.ID] = c
 	}
@@ -92,6 +97,17 @@ func newEvaluation(log *reports.Log, trust LatenessPolicy) *evaluation {
 		b.ends[e.Timeline] = e
 	}
 	return b.ofPart(log)
+}
+
+// unspoiled leaves out the events of the recordings that a crash has spoiled.
+func (b *evaluation) unspoiled(events iter.Seq[reports.Event]) iter.Seq[reports.Event] {
+	return func(yield func(reports.Event) bool) {
+		for e := range events {
+			if !isSpoiled(b.ends[e.Timeline]) && !yield(e) {
+				return
+			}
+		}
+	}
 }
 
 // ofPart returns the evaluation of a log that differs only in its events. Both evaluations share the other indexes.
@@ -159,6 +175,8 @@ func (b *evaluation) incompleteResult(c Check, timeline string) (reports.Result,
 	stop := b.log.Stop
 	verdict := verdictOf[end.Outcome]
 	switch {
+	case isSpoiled(end):
+		return reports.Result{Verdict: reports.NotRun, Code: end.Code, Reason: end.Reason}, true
 	case stop != nil && (!ended || end.Outcome == reports.OutcomeStopped || end.Ended > stop.LastAlive):
 		return reports.Result{Verdict: reports.NotRun, Code: string(stop.Cause), Reason: stop.Reason}, true
 	case !ended:

@@ -36,6 +36,9 @@ type run[E any] struct {
 	stalls  []stall
 	delayed map[string]bool // by scenario; see Recorder.Delayed
 	states  map[string]scenarioState
+	// crashes stay empty without Session.RestartAfterCrash. crashLimits say why scenarios got no recording after them.
+	crashes     []*targetLost
+	crashLimits []string
 }
 
 // write adds a record to the log in memory and to the sink. The first error of the sink ends the run.
@@ -103,6 +106,11 @@ func (r serverRun[E]) runScenario(ctx context.Context, t Scenario[E]) {
 		end.Missing = missing(r.env, r.Plan.featuresOfChecks(firstRecording(t.ID)))
 	}
 	r.write(end)
+
+	r.mu.Lock()
+	r.work.unconfirmed = append(r.work.unconfirmed, end)
+	r.mu.Unlock()
+
 	r.noteState(t.ID, func(s *scenarioState) { s.ended, s.hasEnded = end.Ended, true })
 	r.observe(func(o Observer) { o.TimelineEnded(end) })
 }

@@ -25,14 +25,15 @@ func EvaluateRecording(checks []Check, recording *reports.Recording, trust Laten
 	var results []reports.Result
 	var readErr error
 	ofRun := newStoredEvaluation(recording.Log, trust)
-	ofRun.survey = &survey{events: allEvents(recording, &readErr)}
+	ofRun.survey = &survey{events: ofRun.unspoiled(allEvents(recording, &readErr))}
 	shown := map[reports.EventRef]reports.Event{}
 	for _, key := range order {
 		part := *recording.Log
 		var err error
-		scenarios := groups[key][0].Scenarios
+		c := ofRun.afterCrashes(groups[key][0])
+		scenarios := c.Scenarios
 		for _, suffix := range []string{secondRecording, thirdRecording} {
-			if repeated, recorded := again(groups[key][0], recording.Log, suffix); recorded {
+			if repeated, recorded := again(c, recording.Log, suffix); recorded {
 				scenarios = slices.Concat(scenarios, repeated.Scenarios)
 			}
 		}

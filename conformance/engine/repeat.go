@@ -42,7 +42,7 @@ func (r serverRun[E]) repeat(ctx context.Context) {
 // repeatAfterLoad waits for the end of the further targets, and records the scenarios a third time that still prove nothing. If all
 // second recordings waited for that end, every run would be longer. With Session.Confirm they do wait.
 func (r serverRun[E]) repeatAfterLoad(ctx context.Context) {
-	if r.awaitFurther == nil || r.Confirm != nil || r.Plan.options.Budget > 0 {
+	if r.furtherEnded == nil || r.Confirm != nil || r.Plan.options.Budget > 0 {
 		return
 	}
 
@@ -51,7 +51,7 @@ func (r serverRun[E]) repeatAfterLoad(ctx context.Context) {
 		return
 	}
 
-	r.awaitFurther()
+	await(ctx, r.furtherEnded)
 	for _, phase := range phasesOfTarget(scenarios, r.Plan.options) {
 		r.runPhase(ctx, phase, r.Plan.options.maxLive())
 	}
@@ -70,13 +70,14 @@ func (r serverRun[E]) spoiledTwice() (scenarios []Scenario[E]) {
 	hasStalled := func(id string) bool { return b.stalled(id, stallsOfTool(&log)) }
 
 	spoiled := map[string]bool{}
-	for _, c := range r.Plan.Checks() {
+	for _, planned := range r.Plan.Checks() {
+		c := b.afterCrashes(planned)
 		repeated, recorded := again(c, &log, secondRecording)
 		if !recorded {
 			continue
 		}
 
-		result := b.evaluateLast(c)
+		result := b.evaluateLast(planned)
 		failed := mayBeRepeated(result) && !isExpected(log.Expectations, c, result)
 		if result.Verdict == reports.Inconclusive || (failed && slices.ContainsFunc(repeated.Scenarios, hasStalled)) {
 			for _, id := range c.Scenarios {
@@ -91,13 +92,13 @@ func (r serverRun[E]) spoiledTwice() (scenarios []Scenario[E]) {
 			scenarios = append(scenarios, t)
 		}
 	}
-	return scenarios
+	return slices.DeleteFunc(scenarios, r.hasStarted)
 }
 
 // foreground returns the scenarios of the target, except those that recordInBackground records twice anyway.
 func (r serverRun[E]) foreground() []Scenario[E] {
 	isWaiting := func(t Scenario[E]) bool { return stageOf(t, r.Plan.options) == waitingStage }
-	return slices.DeleteFunc(slices.Concat(r.phases...), isWaiting)
+	return slices.DeleteFunc(slices.Concat(r.work.phases...), isWaiting)
 }
 
 // planRepetition returns the second recordings, and how many of the shared ones run at once.
@@ -133,9 +134,11 @@ func (r serverRun[E]) scenariosToRepeat() (shared, alone []Scenario[E]) {
 			continue
 		}
 		t.ID += secondRecording
-		if t.Class == Shared {
+		switch {
+		case r.hasStarted(t): // before a crash
+		case t.Class == Shared:
 			shared = append(shared, t)
-		} else {
+		default:
 			alone = append(alone, t)
 		}
 	}
@@ -165,7 +168,8 @@ func (r serverRun[E]) doubtfulScenarios() map[string]bool {
 	}
 	b := r.evaluationOf(&log)
 	doubtful := map[string]bool{}
-	for _, c := range r.Plan.Checks() {
+	for _, planned := range r.Plan.Checks() {
+		c := b.afterCrashes(planned)
 		if !slices.ContainsFunc(c.Scenarios, func(id string) bool { return repeatable[id] }) {
 			continue
 		}
@@ -275,6 +279,7 @@ func mayBeRepeated(result reports.Result) bool {
 
 // evaluateLast is evaluate on the last recording, unless the check has passed on an earlier one.
 func (b *evaluation) evaluateLast(c Check) reports.Result {
+	c = b.afterCrashes(c)
 	first := b.evaluate(c)
 
 	result := first
@@ -296,7 +301,7 @@ func (b *evaluation) evaluateLast(c Check) reports.Result {
 func (b *evaluation) evaluateRepeated(repeated Check, first reports.Result) reports.Result {
 	second := b.evaluate(repeated)
 	// A slow recording without the prerequisite is inconclusive, but has ended in the same way.
-	endsDiffer := slices.ContainsFunc(repeated.Scenarios, func(id string) bool { return b.ends[id].Reason != b.ends[firstRecording(id)].Reason })
+	endsDiffer := slices.ContainsFunc(repeated.Scenarios, func(id string) bool { return b.ends[id].Reason != b.ends[repeatedRecording(id)].Reason })
 	hadPrerequisite := first.Verdict != reports.Untestable && (first.Code != second.Code || endsDiffer)
 	switch {
 	case second.Verdict == reports.Untestable && hadPrerequisite:
@@ -340,7 +345,7 @@ func (b *evaluation) unsteady(c Check) bool {
 // isAlwaysSlow reports whether a slow request of a second recording took as long in the first. Then the server waits on purpose.
 func (b *evaluation) isAlwaysSlow(request reports.Event) bool {
 	took := request.Received - request.Sent
-	return took > 2*jitter && slices.ContainsFunc(b.events[firstRecording(request.Timeline)], func(e reports.Event) bool {
+	return took > 2*jitter && slices.ContainsFunc(b.events[repeatedRecording(request.Timeline)], func(e reports.Event) bool {
 		return e.Name == request.Name && (e.Received-e.Sent-took).Abs() < jitter
 	})
 }

@@ -31,6 +31,9 @@ type Session[E any] struct {
 	CompareErrors func(*reports.Log) *reports.BaselineComparison
 	// Confirm gets the log after that. It may repeat checks, and adds what it finds to the end of the log. It may be nil.
 	Confirm func(*reports.Log)
+	// RestartAfterCrash starts the first target again, and returns when it is ready for scenarios. The run then goes on after a crash
+	// of any target, and records the spoiled scenarios again. If it is nil, a crash ends the run.
+	RestartAfterCrash func(context.Context) error
 }
 
 // Sink keeps the records of a run. An error ends the run.
@@ -45,7 +48,7 @@ type Observer interface {
 }
 
 // Run records the scenarios of the plan, evaluates its checks and returns the complete log, when all scenarios have ended. If
-// ctx ends or the target stops responding, checks without a complete recording are not-run. An error comes from the sink.
+// ctx ends or a target stops responding, checks without a complete recording are not-run. An error comes from the sink.
 func Run[E any](ctx context.Context, s Session[E]) (*reports.Log, error) {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
@@ -99,7 +102,11 @@ func (r *run[E]) record(ctx context.Context) {
 
 	done()
 	monitors.Wait()
-	if cause := context.Cause(ctx); cause != nil {
+
+	switch cause := context.Cause(ctx); {
+	case len(r.crashes) > 0:
+		r.writeCrashes(cause)
+	case cause != nil:
 		r.write(r.stopRecord(cause))
 	}
 }

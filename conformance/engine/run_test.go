@@ -239,7 +239,7 @@ func TestLostTarget(t *testing.T) {
 		}), "what ended after the last sign of life proves nothing")
 		g.Expect(result(log, "rule.a.after.v1").Code).To(Equal("target-lost"))
 		g.Expect(log.Stop.Reason).To(Equal(
-			"the server stopped responding after 10 s (3 probes failed): connection refused"))
+			"the server stopped responding after 10 s (3 probes failed): connection refused; 2 scenarios were running: a.after, a.under"))
 		g.Expect(log.End.Exit).To(Equal(reports.ExitTarget))
 		g.Expect(log.End.Lasted).To(Equal(13 * time.Second))
 	})

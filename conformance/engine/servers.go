@@ -3,7 +3,9 @@ package engine
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
+	"time"
 )
 
 // Server describes a further target. Scenarios that give the same name share one, and are scheduled there by their classes.
@@ -17,6 +19,9 @@ type Server struct {
 
 // HasSettings reports whether the first target cannot stand in for the server. The receiver may be nil.
 func (s *Server) HasSettings() bool { return s != nil && len(s.Properties)+len(s.Files) > 0 }
+
+// ReplacesCrashed reports whether the server takes over the remaining scenarios of a crashed target.
+func (s *Server) ReplacesCrashed() bool { return strings.Contains(s.name(), afterCrash) }
 
 // name returns "" for the first target.
 func (s *Server) name() string {
@@ -36,12 +41,14 @@ type ServerStarter[E any] interface {
 // serverRun is the part of a run on one target.
 type serverRun[E any] struct {
 	*run[E]
-	env    Environment[E]
-	phases [][]Scenario[E]
+	env  Environment[E]
+	work *serverWork[E]
+	// name is empty for the first target.
+	name string
 	// isFirst is false for a further target.
 	isFirst bool
-	// awaitFurther returns when all further targets have ended. It is nil for those, and in a run without them.
-	awaitFurther func()
+	// furtherEnded is closed when all further targets have ended. It is nil for those, and in a run without them.
+	furtherEnded chan struct{}
 }
 
 // recordOnAllServers returns when the scenarios of all targets have ended.
@@ -67,11 +74,15 @@ func (r *run[E]) recordOnAllServers(ctx context.Context) {
 		}
 	})
 
-	first := serverRun[E]{run: r, env: r.Environment, phases: all[0], isFirst: true}
+	first := serverRun[E]{run: r, env: r.Environment, work: newServerWork(Server{}, all[0]), isFirst: true}
 	if len(all) > 1 {
-		first.awaitFurther = further.Wait
+		first.furtherEnded = make(chan struct{})
+		go func() {
+			further.Wait()
+			close(first.furtherEnded)
+		}()
 	}
-	first.recordAndWatch(ctx)
+	first.recordOnFirst(ctx)
 }
 
 // startAfterTimedScenarios starts the further targets when the first target has measured its times. Targets that measure times
@@ -102,22 +113,36 @@ func measuresTime[E any](t Scenario[E]) bool {
 
 // recordOnFurther starts the target of the phases, and records them. It closes started when the start has ended.
 func (r *run[E]) recordOnFurther(ctx context.Context, phases [][]Scenario[E], started chan<- struct{}) {
-	err := Untestable("a further server is needed, which this run cannot start")
-	if starter, canStart := r.Environment.(ServerStarter[E]); canStart {
-		err = starter.WithServer(ctx, *phases[0][0].Server, func(ctx context.Context, env Environment[E]) {
-			close(started)
-			serverRun[E]{run: r, env: env, phases: phases}.recordAndWatch(ctx)
-		})
+	work := newServerWork(*phases[0][0].Server, phases)
+	further := serverRun[E]{run: r, work: work, name: work.server.Name}
+
+	goesOn := false
+	err := r.withServer(ctx, work.server, func(ctx context.Context, env Environment[E]) {
+		close(started)
+		further.env = env
+		goesOn = further.recordAndWatch(ctx)
+	})
+	if goesOn {
+		r.recordOnReplacements(ctx, work)
 	}
 	if err == nil {
 		return
 	}
 
 	close(started)
-	failed := serverRun[E]{run: r, env: unavailable[E]{r.Environment, err}}
+	further.env = unavailable[E]{r.Environment, err}
 	for _, t := range slices.Concat(phases...) {
-		failed.runScenario(ctx, t)
+		further.runScenario(ctx, t)
 	}
+}
+
+// withServer is ServerStarter.WithServer for any environment.
+func (r *run[E]) withServer(ctx context.Context, s Server, use func(context.Context, Environment[E])) error {
+	starter, canStart := r.Environment.(ServerStarter[E])
+	if !canStart {
+		return Untestable("a further server is needed, which this run cannot start")
+	}
+	return starter.WithServer(ctx, s, use)
 }
 
 // unavailable is the environment of a target that has not started.
@@ -130,26 +155,53 @@ func (u unavailable[E]) Lease(context.Context, string, Class) (none E, _ func(),
 	return none, nil, u.err
 }
 
-// recordAndWatch records the phases, and ends the whole run if the target stops answering.
-func (r serverRun[E]) recordAndWatch(ctx context.Context) {
-	var monitor sync.WaitGroup
-	defer monitor.Wait()
+// recordAndWatch records the phases until their end, or until the target stops answering. That ends the whole run, unless it may go on
+// after a crash. goesOn is true if the caller must then provide a target for the rest.
+func (r serverRun[E]) recordAndWatch(ctx context.Context) (goesOn bool) {
+	alive, end := context.WithCancel(ctx)
+	defer end()
 
 	recording, done := context.WithCancel(ctx)
 	defer done()
 
-	monitor.Go(func() { r.watchTarget(ctx, recording) })
-	r.recordPhases(ctx)
+	began := time.Since(r.start)
+	var scenarios sync.WaitGroup
+	scenarios.Go(func() {
+		defer done()
+		r.recordPhases(alive)
+	})
+
+	lost := r.watchTarget(ctx, recording, began)
+	if lost == nil {
+		scenarios.Wait()
+		return false
+	}
+
+	end()
+	scenarios.Wait()
+	r.findRunning(lost)
+
+	if r.RestartAfterCrash == nil {
+		r.stop(lost)
+		return false
+	}
+	return r.planAfterCrash(lost)
 }
 
-// recordPhases records the phases in their order, and repeats the scenarios whose results prove nothing.
+// recordPhases records the scenarios that have not started, in the order of their phases, and repeats the scenarios whose results prove
+// nothing.
 func (r serverRun[E]) recordPhases(ctx context.Context) {
 	o := r.Plan.options
 	var background sync.WaitGroup
 	defer background.Wait()
 
-	var last []Scenario[E]
-	for _, phase := range r.phases {
+	var last [][]Scenario[E]
+	for _, planned := range r.work.phases {
+		phase := slices.DeleteFunc(slices.Clone(planned), r.hasStarted)
+		if len(phase) == 0 || ctx.Err() != nil {
+			continue
+		}
+
 		stage := stageOf(phase[0], o)
 		if stage > quietStage {
 			r.allowLoad()
@@ -158,29 +210,46 @@ func (r serverRun[E]) recordPhases(ctx context.Context) {
 			background.Wait()
 		}
 		if !r.isFirst && needsCPU(phase) {
-			<-r.loadAllowed
+			await(ctx, r.loadAllowed)
 		}
 
 		switch {
 		case stage == waitingStage:
 			r.recordInBackground(ctx, phase, &background)
 		case stage == destructiveStage && phase[0].Last:
-			last = append(last, phase...)
+			last = append(last, phase)
 		case stage == restartStage:
 			r.runSharingRestart(ctx, phase)
 		default:
 			r.runPhase(ctx, phase, o.maxLive())
 		}
+		r.confirmRecordings(ctx)
+	}
+
+	if ctx.Err() != nil { // after a crash, the first target still has times to measure
+		return
 	}
 
 	r.allowLoad()
-	if r.Confirm != nil && r.awaitFurther != nil { // the second recordings then meet no start and no load
-		r.awaitFurther()
+	if r.Confirm != nil && r.furtherEnded != nil { // the second recordings then meet no start and no load
+		await(ctx, r.furtherEnded)
 	}
 
 	r.repeat(ctx)
 	r.repeatAfterLoad(ctx)
-	r.runPhase(ctx, last, 1)
+
+	for _, phase := range last {
+		r.confirmRecordings(ctx)
+		r.runPhase(ctx, phase, 1)
+	}
+}
+
+// await returns when the channel is closed, or ctx has ended.
+func await(ctx context.Context, closed <-chan struct{}) {
+	select {
+	case <-closed:
+	case <-ctx.Done():
+	}
 }
 
 // allowLoad lets the scenarios of further targets begin that need CPU time. Only the first target decides that.

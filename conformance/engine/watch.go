@@ -2,7 +2,6 @@ package engine
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -52,25 +51,13 @@ func (s *latePeriod) tick(due, now time.Duration) (ended *reports.Lateness) {
 	return ended
 }
 
-// targetLost is the cause of a run that ended because its target stopped answering.
-type targetLost struct {
-	trusted time.Duration
-	probes  int
-	err     error
-}
-
-func (e *targetLost) Error() string {
-	return fmt.Sprintf("the server stopped responding after %s (%d probes failed): %v", reports.Duration(e.trusted), e.probes, e.err)
-}
-
-func (e *targetLost) Unwrap() error { return e.err }
-
-// watchTarget ends the run when several probes of the target fail in a row. It also probes after the recording, so that the
-// last scenarios are not evaluated if the target has stopped.
-func (r serverRun[E]) watchTarget(ctx, recording context.Context) {
+// watchTarget returns when several probes of the target fail in a row, and with nil after the recording. It also probes then, so that
+// the last scenarios are not evaluated if the target has stopped.
+func (r serverRun[E]) watchTarget(ctx, recording context.Context, began time.Duration) *targetLost {
 	misses := 0
 	refusals := 0
-	trusted := time.Duration(0)
+	trusted := began
+	var noticed time.Duration
 	for {
 		over := !pause(recording, probeEvery)
 		if over && misses > 0 {
@@ -84,19 +71,22 @@ func (r serverRun[E]) watchTarget(ctx, recording context.Context) {
 		}
 		switch {
 		case ctx.Err() != nil || err == nil && over:
-			return
+			return nil
 		case err == nil, answered-sent >= probeWithin && r.hasAnswerSince(sent): // the target is only busy
 			misses = 0
 			refusals = 0
 			trusted = sent
 			continue
 		}
-		if misses++; answered-sent < probeWithin {
+		misses++
+		if misses == 1 {
+			noticed = answered
+		}
+		if answered-sent < probeWithin {
 			refusals++
 		}
 		if refusals == probeMisses || misses >= probeMisses && answered-trusted > longestPause {
-			r.stop(&targetLost{trusted: trusted, probes: misses, err: err})
-			return
+			return &targetLost{server: r.name, trusted: trusted, noticed: noticed, probes: misses, err: err}
 		}
 	}
 }

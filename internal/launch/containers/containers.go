@@ -175,6 +175,21 @@ func (c *Cluster) detect(ctx context.Context) (err error) {
 // Nodes implements cluster.Cluster. The targets have the published ports; the nodes know each other as nacos-0:8848 and so on.
 func (c *Cluster) Nodes() []*fixtures.Target { return slices.Clone(c.targets) }
 
+// Ended returns how a node has ended by itself, or "" while it runs or a fault keeps it down.
+func (c *Cluster) Ended(ctx context.Context, index int) string {
+	n := c.nodes[index]
+	n.mu.Lock()
+	defer n.mu.Unlock()
+
+	if n.container == nil {
+		return ""
+	}
+	if status := n.Ended(ctx); status != "" {
+		return fmt.Sprintf("it ended (%s); its output ends with: %s", status, n.LastOutput(ctx))
+	}
+	return ""
+}
+
 // Close removes the containers, networks and volumes, which ends their faults.
 func (c *Cluster) Close() (err error) {
 	c.closing.Do(func() {

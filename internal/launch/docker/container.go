@@ -40,7 +40,7 @@ func Tail(ctx context.Context, c testcontainers.Container, secrets redact.Secret
 	if err := CopyOutput(ctx, &output, c, secrets); err != nil {
 		return err.Error()
 	}
-	return shell.LastLines(output.String())
+	return shell.Ending(output.String())
 }
 
 // CopyDistribution copies the folders conf and target of an official image into dir. It does not start the image.

@@ -3,15 +3,12 @@ package process
 import (
 	"bufio"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/launch/shell"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
-
-// crash matches how programs in Rust, Go, Java and Python report an error that nothing has handled.
-var crash = regexp.MustCompile(`panicked at |^panic: |^fatal error: |http: panic serving|^Exception in thread |OutOfMemoryError|^Traceback \(most recent`)
 
 // Crashes returns the first panics and uncaught exceptions in the output since the last call, and the file with the output.
 func (s *Server) Crashes() (lines []string, file string) {
@@ -34,7 +31,7 @@ func findCrashes(output io.Reader) (found []string) {
 	lines.Buffer(nil, longestLine)
 	for len(found) < most && lines.Scan() {
 		line := strings.TrimSpace(lines.Text())
-		if !crash.MatchString(line) {
+		if !shell.ReportsCrash(line) {
 			continue
 		}
 

@@ -56,6 +56,8 @@ type Server struct {
 	watch atomic.Pointer[watch]
 	// searched is the length of the output that Crashes has seen.
 	searched atomic.Int64
+	// startOfOutput is the length of the output at the last start.
+	startOfOutput atomic.Int64
 }
 
 // New prepares a server, but does not start it.
@@ -117,6 +119,10 @@ func (s *Server) startOrdinarily(p *Program) error {
 }
 
 func (s *Server) run(command supervisor.Command) error {
+	if info, err := s.output.Stat(); err == nil {
+		s.startOfOutput.Store(info.Size())
+	}
+
 	command.Env = append(command.Env, s.env...)
 	job, err := s.Supervisor.Run(command)
 	if err != nil {
@@ -152,8 +158,8 @@ func (s *Server) failure() string {
 	return ""
 }
 
-// Tail returns the end of the output as one line.
-func (s *Server) Tail() string { return shell.Tail(s.output, s.secrets) }
+// Tail returns the end of the output since the last start, as one line.
+func (s *Server) Tail() string { return shell.Tail(s.output, s.startOfOutput.Load(), s.secrets) }
 
 // Kill ends the program at once.
 func (s *Server) Kill() error {

@@ -21,6 +21,9 @@ func (c *processes) Ended(ctx context.Context, node int) string {
 	return ""
 }
 
+// LastOutput returns the end of the output of a node, as one line.
+func (c *processes) LastOutput(node int) string { return c.nodes[node].Tail() }
+
 // Crashes implements cluster.Logger.
 func (c *processes) Crashes(node int) (lines []string, file string) { return c.nodes[node].Crashes() }
 

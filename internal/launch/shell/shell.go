@@ -61,32 +61,42 @@ func Run(ctx context.Context, command, dir string, env []string) error {
 	}
 
 	secrets := redact.In(command, redact.InProcess()...)
-	return fmt.Errorf("the command %q failed (%w); its output ends with: %s", redact.Command(command), err, Tail(output, secrets))
+	return fmt.Errorf("the command %q failed (%w); its output ends with: %s", redact.Command(command), err, Tail(output, 0, secrets))
 }
 
-// Tail returns the LastLines of a file, without the secrets.
-func Tail(f *os.File, secrets redact.Secrets) string {
+// longestTail is enough for the stacks of some thousand goroutines, which follow a fatal error.
+const longestTail = 8 << 20
+
+// Tail returns the Ending of a file from an offset on, without the secrets.
+func Tail(f *os.File, from int64, secrets redact.Secrets) string {
 	info, err := f.Stat()
 	if err != nil {
 		return err.Error()
 	}
-	tail := make([]byte, min(1<<16, info.Size()))
+	tail := make([]byte, min(longestTail, max(0, info.Size()-from)))
 	if _, err := f.ReadAt(tail, info.Size()-int64(len(tail))); err != nil {
 		return err.Error()
 	}
-	return LastLines(secrets.Hide(string(tail)))
+	return Ending(secrets.Hide(string(tail)))
 }
 
 var javaFrame = regexp.MustCompile(`^\t+(at|\.\.\.) `)
 
 // LastLines returns the end of a program's output as one line, without the frames of Java stack traces.
 func LastLines(output string) string {
-	lines := strings.FieldsFunc(output, func(r rune) bool { return r == '\n' || r == '\r' })
-	lines = slices.DeleteFunc(lines, javaFrame.MatchString)
+	lines := slices.DeleteFunc(splitLines(output), javaFrame.MatchString)
 	if len(lines) == 0 {
 		return "(nothing)"
 	}
-	lines = lines[max(0, len(lines)-5):]
+	return joinLines(lines[max(0, len(lines)-5):])
+}
+
+// splitLines leaves out empty lines.
+func splitLines(output string) []string {
+	return strings.FieldsFunc(output, func(r rune) bool { return r == '\n' || r == '\r' })
+}
+
+func joinLines(lines []string) string {
 	for i, line := range lines {
 		lines[i] = plaintext.Line(plaintext.Cut(strings.TrimSpace(line), 300))
 	}

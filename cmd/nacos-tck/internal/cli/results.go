@@ -115,6 +115,8 @@ func (f *ResultFlags) WrittenFiles(run *reports.Run) []string {
 		steps = append(steps, fmt.Sprintf("Written to %s: open %s in a browser; the files for CI are beside it.", f.Out, filepath.Join(f.Out, reports.HTMLFile)))
 	}
 	switch file := f.writeExpectations; {
+	case file != "" && run.Stop != nil && run.Stop.Cause == reports.CauseTargetLost:
+		steps = append(steps, fmt.Sprintf("Not written: %s, because the run has lost a server.", file))
 	case file != "" && run.Stop != nil:
 		steps = append(steps, fmt.Sprintf("Not written: %s, because the run is not complete.", file))
 	case file != "":
