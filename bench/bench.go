@@ -48,6 +48,8 @@ type Options struct {
 	FindLimit bool
 	// Max is the regression that Pair allows, see compare.InTurnsWithin.
 	Max float64
+	// Unsupported are the features and parts that the servers of Pair are known to lack; see fixtures.Parts.
+	Unsupported []string
 	// Out is the directory for the files, empty for none.
 	Out string
 	// Progress is called with the result of each interval, see result.Second. It may be nil.
@@ -73,6 +75,7 @@ const (
 // Run runs a load test. A server that fails or is too slow makes no error: the result says so.
 func Run(ctx context.Context, o Options) (*result.Run, error) {
 	cleaner := fixtures.NewCleaner(ctx, 0, o.Source.Target().All()...)
+	findWays(ctx, usesHTTP(o.Scenario), o.Source)
 	run, err := measure(ctx, o)
 	if err != nil {
 		return nil, err
@@ -178,16 +181,20 @@ func open(ctx context.Context, o *Options, length time.Duration) (*operation.Ses
 	for _, op := range o.Scenario.Operations {
 		names = append(names, op.Name())
 	}
-	session, operations, err := operation.Open(ctx, o.Source, names, operation.Population{
-		Services: max(1, o.Part.Share(o.Scenario.Services)), Instances: o.Scenario.Instances, Connections: o.Scenario.Connections,
-		MetadataLength: o.Scenario.MetadataLength, ConfigLength: cmp.Or(o.Scenario.ConfigLength, scenario.DefaultConfigLength),
-		Subscriptions: o.Scenario.Subscriptions, API: o.Scenario.API, OneNode: o.Scenario.OneNode, Lifetime: 2*length + spareTime,
-		Rate: o.Scenario.Rate,
-	}, max(o.workers(), maxWaiting), o.Timeout)
+	session, operations, err := operation.Open(ctx, o.Source, names, o.population(length), max(o.workers(), maxWaiting), o.Timeout)
 	if err != nil {
 		err = &PreparationError{err}
 	}
 	return session, operations, err
+}
+
+func (o *Options) population(length time.Duration) operation.Population {
+	return operation.Population{
+		Services: max(1, o.Part.Share(o.Scenario.Services)), Instances: o.Scenario.Instances, Connections: o.Scenario.Connections,
+		MetadataLength: o.Scenario.MetadataLength, ConfigLength: cmp.Or(o.Scenario.ConfigLength, scenario.DefaultConfigLength),
+		Subscriptions: o.Scenario.Subscriptions, API: o.Scenario.API, OneNode: o.Scenario.OneNode, Lifetime: 2*length + spareTime,
+		Rate: o.Scenario.Rate,
+	}
 }
 
 func (o *Options) workers() int { return cmp.Or(o.Scenario.Workers, o.Scenario.InFlight, maxWaiting) }

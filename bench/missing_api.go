@@ -83,10 +83,9 @@ func notesOfPair(s *scenario.Scenario, a, b fixtures.Source) (notes []string) {
 		notes = append(notes, o.noteOfPair())
 	}
 
-	hasHTTP := slices.ContainsFunc(served.Operations, func(o scenario.Operation) bool { return o.Over == "http" })
 	first := fixtures.HTTPAPI(a)
 	second := fixtures.HTTPAPI(b)
-	if hasHTTP && s.API == "" && first != second {
+	if usesHTTP(served) && s.API == "" && first != second {
 		notes = append(notes, fmt.Sprintf("requests over HTTP differ: the old server got %s, and the new server %s", first.Name, second.Name))
 	}
 	return notes

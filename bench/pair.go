@@ -31,9 +31,12 @@ const LongestPair = 5 * time.Minute
 // With 0 turns, the test ends as soon as the result is clear, which takes longer on a noisy machine.
 //
 // The second server is worse if it lacks an API of the first server, unless it reports a later release that has removed that API.
+// If a server cannot do an operation, both servers get the other operations, and the comparison names it.
 func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (compare.Pairs, error) {
 	lost := LostAPIs(a, b)
-	pairs, err := measurePair(ctx, o, a, b, turns)
+	findWays(ctx, usesHTTP(o.Scenario), a, b)
+
+	pairs, err := measureWhatBothCanDo(ctx, o, a, b, turns)
 	if len(lost) == 0 || ctx.Err() != nil {
 		return pairs, err
 	}
@@ -45,7 +48,36 @@ func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (comp
 	return pairs, nil
 }
 
-func measurePair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (compare.Pairs, error) {
+// measureWhatBothCanDo tries the operations one by one only after a failure, so that healthy servers get nothing but their load.
+func measureWhatBothCanDo(ctx context.Context, o Options, a, b fixtures.Source, turns int) (compare.Pairs, error) {
+	pairs, err := measurePair(ctx, o, a, b, turns, !o.Scenario.KillsNode())
+	if !mayLackOperation(err) || ctx.Err() != nil {
+		return pairs, err
+	}
+
+	served, _ := servedBy(o.Scenario, a, b)
+	missing := findMissingParts(ctx, o, served, [2]fixtures.Source{a, b})
+	if len(missing) == 0 && !errors.Is(err, errOperationFails) {
+		return pairs, err
+	}
+
+	o.Scenario = without(o.Scenario, missing)
+	if len(without(served, missing).Operations) == 0 {
+		nothing := compare.Comparison{Doubts: []string{"no operation of the scenario runs on both servers"}}
+		return compare.Pairs{Comparison: o.withMissingParts(nothing, missing, a)}, nil
+	}
+
+	pairs, err = measurePair(ctx, o, a, b, turns, false)
+	pairs.Comparison = o.withMissingParts(pairs.Comparison, missing, a)
+	if err != nil && pairs.Comparison.Outcome() == compare.Worse { // a lost operation decides without the others
+		pairs.Comparison = pairs.Comparison.WithNotes("not compared: " + firstLine(err))
+		return pairs, nil
+	}
+	return pairs, err
+}
+
+// measurePair returns errOperationFails only with endsAtFailingOperation.
+func measurePair(ctx context.Context, o Options, a, b fixtures.Source, turns int, endsAtFailingOperation bool) (compare.Pairs, error) {
 	untilClear := turns == 0
 	if untilClear {
 		turns = max(1, int(o.Scenario.Length/turnLength(o.Scenario.Rate)))
@@ -65,9 +97,15 @@ func measurePair(ctx context.Context, o Options, a, b fixtures.Source, turns int
 	first := both[0]
 	second := both[1]
 	both.startReadBack(ctx)
+
+	isFailing := func() bool { return endsAtFailingOperation && hasFailingOperation(first.runs) }
 	err = both.runTurns(ctx, func(done int) bool {
-		return done == turns || (untilClear && compare.EnoughWithin(first.runs, second.runs, o.Max))
+		return done == turns || isFailing() || (untilClear && compare.EnoughWithin(first.runs, second.runs, o.Max))
 	})
+	if isFailing() {
+		return compare.Pairs{}, errOperationFails
+	}
+
 	pairs := compare.InTurnsWithin(first.runs, second.runs, o.Max)
 	if err != nil && !both.onlySecondFailed(ctx, pairs.Comparison) {
 		return compare.Pairs{}, err
@@ -180,6 +218,9 @@ type side struct {
 	runs   []*result.Run    // of each turn
 	total  *record.Recorder // the requests of all turns
 	silent bool             // whether no request of the last turn succeeded
+
+	// hasFailingOperation is true if all requests of an operation have failed in the turns without a measurement.
+	hasFailingOperation bool
 }
 
 // failure adds the server to an error.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -60,6 +61,8 @@ type setTest struct {
 	rate    int // of the last measurement
 	// hasRegression is true once a second test of a scenario has confirmed that the second server is worse.
 	hasRegression bool
+	// missing are the operations that a server cannot do.
+	missing []missingPart
 }
 
 // PairSet compares two servers as Pair does, with one scenario after the other, and gives one verdict. All scenarios run once before, so
@@ -77,6 +80,7 @@ func PairSet(ctx context.Context, o SetOptions, a, b fixtures.Source) (compare.C
 	}
 
 	scenarios, notes := t.choose()
+	findWays(ctx, slices.ContainsFunc(scenarios, usesHTTP), a, b)
 	t.set.Scenarios = len(scenarios)
 	t.set.Max = o.Options.Max
 
@@ -92,9 +96,10 @@ func PairSet(ctx context.Context, o SetOptions, a, b fixtures.Source) (compare.C
 	}
 
 	failedBefore := map[string]bool{}
-	for _, s := range scenarios {
-		failedBefore[s.Name] = isOfFirstServer(t.warmUp(ctx, s, warmUp))
+	for i, s := range scenarios {
+		scenarios[i], failedBefore[s.Name] = t.warmUpWhatBothCanDo(ctx, s, warmUp)
 	}
+	scenarios = slices.DeleteFunc(scenarios, func(s *scenario.Scenario) bool { return len(s.Operations) == 0 })
 
 	for i, s := range scenarios {
 		if ctx.Err() != nil {
@@ -104,7 +109,8 @@ func PairSet(ctx context.Context, o SetOptions, a, b fixtures.Source) (compare.C
 	}
 
 	finishSearch()
-	return t.set.Comparison().WithLosses(lost...).WithNotes(notes...), ctx.Err()
+	comparison := t.set.Comparison().WithLosses(lost...)
+	return o.Options.withMissingParts(comparison, t.missing, a).WithNotes(notes...), ctx.Err()
 }
 
 // beginSearchForLeaks returns the function that adds the outcome to the set.
@@ -149,6 +155,28 @@ func (t *setTest) open(ctx context.Context, s *scenario.Scenario, length time.Du
 	return openSides(ctx, o, t.sources, setTurn)
 }
 
+// warmUpWhatBothCanDo returns the scenario without the operations that a server cannot do. firstFails is true if the first server has
+// failed for another reason.
+func (t *setTest) warmUpWhatBothCanDo(ctx context.Context, s *scenario.Scenario, length time.Duration) (_ *scenario.Scenario, firstFails bool) {
+	s = without(s, t.missing)
+	if len(s.Operations) == 0 {
+		return s, false
+	}
+
+	err := t.warmUp(ctx, s, length)
+	if err == nil || ctx.Err() != nil {
+		return s, false
+	}
+
+	missing := findMissingParts(ctx, t.Options, s, t.sources)
+	if len(missing) == 0 {
+		return s, isOfFirstServer(err)
+	}
+
+	t.missing = append(t.missing, missing...)
+	return t.warmUpWhatBothCanDo(ctx, s, length)
+}
+
 func (t *setTest) warmUp(ctx context.Context, s *scenario.Scenario, length time.Duration) error {
 	end := time.Now().Add(length)
 	both, err := t.open(ctx, s, length)
@@ -156,7 +184,14 @@ func (t *setTest) warmUp(ctx context.Context, s *scenario.Scenario, length time.
 	if err != nil {
 		return err
 	}
-	return both.runUnmeasured(ctx, s, end)
+
+	if err := both.runUnmeasured(ctx, s, end); err != nil {
+		return err
+	}
+	if both[0].hasFailingOperation {
+		return errOperationFails
+	}
+	return nil
 }
 
 // add compares the servers with a scenario. remaining counts it and the scenarios after it.
@@ -182,13 +217,20 @@ func (t *setTest) add(ctx context.Context, s *scenario.Scenario, remaining int, 
 	case err == nil:
 		outcome += fmt.Sprintf(", at %d requests/s", t.rate)
 		t.set.Add(s.Name, c)
-	case failedBefore && isOfFirstServer(err): // there is nothing that the second server could be worse than
+	case failedBefore && isOfFirstServer(err) && t.mayBeMissing(s): // there is nothing that the second server could be worse than
 		outcome = "not compared"
 		t.set.LeaveOut(s.Name, firstLine(err))
 	default:
 		t.set.Doubt(s.Name, firstLine(err))
 	}
 	t.Notify(fmt.Sprintf("%s: %s", s.Name, outcome))
+}
+
+// mayBeMissing reports whether the first server is a release of Nacos, which may be older than a scenario, or all operations of the
+// scenario are declared as unsupported.
+func (t *setTest) mayBeMissing(s *scenario.Scenario) bool {
+	isExpected := func(o scenario.Operation) bool { return !t.Options.declares(needsOf(o, s, t.sources[0])) }
+	return t.sources[0].Target().IsRelease || !slices.ContainsFunc(s.Operations, isExpected)
 }
 
 func firstLine(err error) string {
@@ -245,6 +287,7 @@ func (both sides) runUnmeasured(ctx context.Context, s *scenario.Scenario, end t
 	}
 
 	for _, side := range both {
+		side.hasFailingOperation = hasFailingOperation(side.runs)
 		side.runs = nil
 	}
 	return nil

@@ -19,7 +19,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/ways"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // Options say what to test and on which cluster.
@@ -59,8 +61,10 @@ type Options struct {
 	Wait time.Duration
 	// Period is the time between two reads of a list, 0 for DefaultPeriod.
 	Period time.Duration
-	// Unsupported are features that the clients do not use.
+	// Unsupported are the features and the parts of the workload that the clients do not use.
 	Unsupported []string
+	// Earlier is the run of the baseline, or nil. A part of the workload that its server could do must not be missing.
+	Earlier *reports.Run
 	// SDK is a real client library, or nil. It needs real time.
 	SDK fixtures.SDK
 
@@ -76,6 +80,7 @@ type Options struct {
 
 	// The other fields are set by Run. cleanups gets the clean-ups of the conformance runs.
 	hidesLeader bool
+	ways        api.Ways
 	clusters    *pool
 	defects     []releaseDefects
 	gate        *gate
@@ -154,6 +159,13 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 		doubt = o.Cluster.Nodes()[0].Interruption
 		cleaner := fixtures.NewCleaner(ctx, cmp.Or(o.Wait, fixtures.StartTime), o.Cluster.Nodes()...)
 		cleanUp = func() *reports.Cleanup { return joinCleanups(cleaner.Finish(), *o.cleanups) }
+	}
+	if found, areNeeded := o.findWays(ctx, plan.Record()); areNeeded {
+		o.ways = found
+		o.Header.Ways = ways.Record(found)
+		if plan, err = Plan(o); err != nil { // its scenarios have a copy of the options
+			return nil, err
+		}
 	}
 	log, err := engine.Run(ctx, engine.Session[cluster.Cluster]{
 		Plan: plan, Environment: environment{}, Header: o.Header, Expectations: o.gate.expectations,

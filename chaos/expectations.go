@@ -37,7 +37,8 @@ var milderForms = map[string][]string{
 func KnownFailures(run *reports.Run, scenarios []scenario.Scenario, before []fixtures.KnownFailure) (added []fixtures.KnownFailure) {
 	known := (&fixtures.Expectations{Known: before}).Reports()
 	for _, c := range run.Checks {
-		symptoms := reports.Unexcused(c, known)
+		// A part of the workload that is missing gets a declaration instead; see Unsupported.
+		symptoms := slices.DeleteFunc(reports.Unexcused(c, known), func(s reports.Symptom) bool { return s.Code == invariant.PartLost })
 		switch {
 		case c.Verdict != reports.Fail || len(symptoms) == 0:
 		case len(c.Symptoms) == 0:

@@ -54,11 +54,13 @@ func (r *runner) finish() (isSound bool) {
 	checks := r.evaluate(h)
 	v := Verdict{Scenario: r.scenario.Name, Cluster: r.Cluster}
 	hasLostData := false
+	hasDoubt := false
 	for _, c := range checks {
 		name := strings.TrimPrefix(c.Requirement, "chaos.")
 		switch {
 		case c.Verdict == reports.Inconclusive:
 			v.Inconclusive = append(v.Inconclusive, name)
+			hasDoubt = hasDoubt || c.Code != invariant.PartMissing
 		case c.Verdict != reports.Fail:
 		case c.Expectation.Status == reports.Unexpected:
 			v.Failed = append(v.Failed, name)
@@ -75,7 +77,7 @@ func (r *runner) finish() (isSound bool) {
 	if r.Finished != nil {
 		r.Finished(v)
 	}
-	return len(v.Failed)+len(v.Inconclusive) == 0 && !hasLostData && !r.lost && len(r.crashes) == 0
+	return len(v.Failed) == 0 && !hasDoubt && !hasLostData && !r.lost && len(r.crashes) == 0
 }
 
 // evaluate returns the results of the selected invariants. Their evidence has only the time of the violation.

@@ -21,6 +21,10 @@ import (
 func assemble(log *reports.Log) *reports.Run {
 	run := reports.Assemble(log)
 
+	if log.Header.Ways != nil {
+		run.MissingParts = []reports.MissingPart{}
+	}
+
 	var withoutMajority, replaced []string
 	for i := range run.Timelines {
 		t := &run.Timelines[i]
@@ -36,6 +40,8 @@ func assemble(log *reports.Log) *reports.Run {
 			startAt(run, t, events[0].Sent)
 			h.Start = run.Start.Add(events[0].Sent)
 		}
+
+		addMissingParts(run, h)
 
 		record, err := upgrade.Decode(h, events)
 		if err == nil && (record.Start != nil || run.Kind == reports.UpgradeRun) {
@@ -59,6 +65,7 @@ func assemble(log *reports.Log) *reports.Run {
 		run.Statements = append(run.Statements, FailedStarts(replaced))
 	}
 	if run.Kind == reports.ChaosRun {
+		run.Statements = append(run.Statements, missingPartsStatements(run)...)
 		run.Statements = append(run.Statements, knownFailuresMet(run)...)
 		run.Statements = append(run.Statements, overload(run)...)
 	}

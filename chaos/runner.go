@@ -89,13 +89,20 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 	}
 
 	mover, _ := r.Cluster.(cluster.Mover)
-	r.workload, err = workload.Start(ctx, workload.Options{
+	options := workload.Options{
 		Nodes: r.Cluster.Nodes(), Mover: mover, Unsupported: r.Unsupported, Extras: r.scenario.Workload, SDK: r.SDK, Period: r.Period,
 		Leaves1x: leaves1x && !r.PersistentWrites, PersistentWrites: r.PersistentWrites, ReadOnly: r.ReadOnly,
 		Sets: r.Upgrade == nil, Probes: !isUpgrade(r.scenario), LeavesData: r.clusters.removesAll() && !isUpgrade(r.scenario),
 		ShortSetUp: r.canReplace && len(r.crashes) > 0,
 		Seed:       r.Seed ^ uint64(crc32.ChecksumIEEE([]byte(r.scenario.Name+r.scenario.Description))),
-	}, r.rec)
+	}
+	if !replacesNodes(r.scenario) {
+		options.Ways = r.ways
+		options.MayLeaveOut = true
+		options.PartsOfBaseline = r.partsOfBaseline(r.scenario.Name)
+	}
+
+	r.workload, err = workload.Start(ctx, options, r.rec)
 	if err != nil {
 		r.notPrepared = err
 		return engine.Untestable("%w", err)

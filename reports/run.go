@@ -42,6 +42,8 @@ type Run struct {
 	Suspects []Suspect `json:"suspects,omitempty"`
 	// Routes are the routes that the build declares. Only a sweep of a distribution has them.
 	Routes []Route `json:"routes,omitempty"`
+	// MissingParts are the parts of the workload that a chaos run has left out. Other runs, and reports up to release 0.8.0, lack the list.
+	MissingParts []MissingPart `json:"missingParts,omitzero"`
 	// Statements are what readers must know besides the verdicts.
 	Statements []Statement `json:"statements,omitempty"`
 	Summary    Summary     `json:"summary"`
@@ -63,6 +65,16 @@ type Run struct {
 	Cleanup *Cleanup `json:"cleanup,omitempty"`
 	// Exit is the exit code of the run.
 	Exit int `json:"exit"`
+}
+
+// MissingPart is a part of a workload that the server cannot do.
+type MissingPart struct {
+	// Part is the name that declares it as unsupported.
+	Part string `json:"part"`
+	// Reason says what the server has done. It is absent for a part that was declared, and so was not tried.
+	Reason string `json:"reason,omitempty"`
+	// IsDeclared is true if the expectations declare the part as unsupported.
+	IsDeclared bool `json:"declared,omitempty"`
 }
 
 // RunStop says why a run is not complete.

@@ -59,6 +59,16 @@ func (c Comparison) WithLosses(losses ...string) Comparison {
 	return c.withDoubtsAsNotes()
 }
 
+// WithDoubts returns the comparison with further reasons against a pass. For a server that is worse, they are only notes.
+func (c Comparison) WithDoubts(doubts ...string) Comparison {
+	isWorse := c.Outcome() == Worse
+	c.Doubts = slices.Concat(c.Doubts, doubts)
+	if isWorse {
+		return c.withDoubtsAsNotes()
+	}
+	return c
+}
+
 // withDoubtsAsNotes is for a server that is worse, which no doubt excuses.
 func (c Comparison) withDoubtsAsNotes() Comparison {
 	for _, doubt := range c.Doubts {

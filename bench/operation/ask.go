@@ -14,9 +14,14 @@ func (s *Session) extraHTTP(node int) *client.HTTP {
 	return c
 }
 
+// encodeHTTP returns the bytes of a request in the form that the server needs.
+func (s *Session) encodeHTTP(r api.Request) ([]byte, error) {
+	return client.EncodeHTTP(s.target.HTTPOptions(), s.target.Complete(r).HTTPRequest)
+}
+
 // askHTTP returns the whole answer to a request. That is too slow for the load itself.
 func (s *Session) askHTTP(ctx context.Context, c *client.HTTP, r api.Request) (api.Answer, error) {
-	message, err := client.EncodeHTTP(s.target.HTTPOptions(), r.HTTPRequest)
+	message, err := s.encodeHTTP(r)
 	if err != nil {
 		return api.Answer{}, err
 	}

@@ -10,7 +10,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/bench/client"
 	"github.com/nacos-tck/nacos-tck/bench/load"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
@@ -57,7 +56,7 @@ func (s *Session) publishOverHTTP(kind string) publish {
 func (s *Session) publishWith(kind string, request func(c api.Config, content string) api.Request) publish {
 	published := s.accepted()
 	return func(ctx context.Context, worker, number int, change int64) (load.Traffic, error) {
-		message, err := client.EncodeHTTP(s.target.HTTPOptions(), request(s.config(kind, number), s.content(change)).HTTPRequest)
+		message, err := s.encodeHTTP(request(s.config(kind, number), s.content(change)))
 		if err != nil {
 			return load.Traffic{}, err
 		}

@@ -134,10 +134,10 @@ const (
 // request1x returns a request of a client of 1.x, which is built and encoded at its first use.
 func (f *Fleet) request1x(headers map[string]string, build func() api.Request) request {
 	return f.session.lazyRequest(func() ([]byte, error) {
-		r := build().HTTPRequest
+		r := build()
 		all := maps.Clone(headers)
 		maps.Copy(all, r.Header)
 		r.Header = all
-		return client.EncodeHTTP(f.session.target.HTTPOptions(), r)
+		return f.session.encodeHTTP(r)
 	})
 }

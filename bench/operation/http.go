@@ -40,14 +40,21 @@ func (s *Session) populateHTTP(ctx context.Context, kind string) error {
 		if err := s.undoLater("deregister an instance of a load test", s.api.Deregister(i)); err != nil {
 			return err
 		}
-		request, err := client.EncodeHTTP(s.target.HTTPOptions(), s.api.Register(i).HTTPRequest)
+
+		registration := s.api.Register(i)
+		request, err := s.encodeHTTP(registration)
 		if err != nil {
 			return err
 		}
-		return s.insist(ctx, func() error {
+
+		err = s.insist(ctx, func() error {
 			_, err := s.exchange(ctx, worker, request, s.accepted())
 			return err
 		})
+		if err != nil {
+			return fmt.Errorf("register an instance with %s %s: %w", registration.Method, registration.Path, err)
+		}
+		return nil
 	})
 }
 
@@ -63,7 +70,7 @@ func (c check) of(a func() api.Answer, body []byte) error {
 	if c.isRight(body) {
 		return nil
 	}
-	return c.explain(a())
+	return wrongAnswer(c.explain(a()))
 }
 
 func (s *Session) exchange(ctx context.Context, worker int, request []byte, c check) (load.Traffic, error) {
@@ -90,7 +97,10 @@ func refused(v *api.Version, a api.Answer) error {
 	if text == "" {
 		text = r.Message
 	}
-	return fmt.Errorf("refused with code %d: %s", r.Code, client.Quote(text))
+	if strings.TrimSpace(text) == "" && a.Status > http.StatusOK {
+		return wrongAnswer(fmt.Errorf("refused with status %d (%s), and without a reason", a.Status, http.StatusText(a.Status)))
+	}
+	return wrongAnswer(fmt.Errorf("refused with code %d: %s", r.Code, client.Quote(text)))
 }
 
 // accepted is the check for writes.
@@ -112,9 +122,7 @@ func (s *Session) accepted() check {
 
 // requests encodes a request for each instance or service.
 func (s *Session) requests(count int, build func(number int) api.Request) (*requests, error) {
-	return s.newRequests(count, func(number int) ([]byte, error) {
-		return client.EncodeHTTP(s.target.HTTPOptions(), build(number).HTTPRequest)
-	})
+	return s.newRequests(count, func(number int) ([]byte, error) { return s.encodeHTTP(build(number)) })
 }
 
 func (s *Session) registerHTTP(context.Context) (Operation, error) {
@@ -131,19 +139,26 @@ func (s *Session) beatHTTP(context.Context) (Operation, error) {
 	}
 	return s.overHTTP(all, counted, check{
 		isRight: func(body []byte) bool { return bytes.Contains(body, known) },
-		explain: func(a api.Answer) error {
-			if s.acceptsBeat(a) {
-				return nil
-			}
-			return fmt.Errorf("the server does not know the instance of a heartbeat: %s", a.Body)
-		},
+		explain: s.problemOfBeat,
 	}), err
 }
 
-// acceptsBeat reports whether the server knows the instance of a heartbeat.
-func (s *Session) acceptsBeat(a api.Answer) bool {
-	code, isNumber := a.JSON()["code"].(float64)
-	return isNumber && int(code) == s.api.BeatAccepted
+// errUnknownInstance is the error of a heartbeat whose instance the server has lost.
+var errUnknownInstance = errors.New("the server does not know the instance of a heartbeat")
+
+// problemOfBeat returns nil if an official client would take the answer to a heartbeat for success. The marker of heartbeats shows whether
+// they have an effect.
+func (s *Session) problemOfBeat(a api.Answer) error {
+	a = a.Parsed()
+	code, hasCode := a.JSON()["code"].(float64)
+
+	switch {
+	case (hasCode && int(code) == s.api.BeatAccepted) || a.AcceptsBeatWithoutCode():
+		return nil
+	case hasCode && int(code) == s.api.BeatUnknown:
+		return fmt.Errorf("%w: %s", errUnknownInstance, a.Body)
+	}
+	return fmt.Errorf("expected code %d in the answer to a heartbeat, found %s", s.api.BeatAccepted, client.Quote(a.Body))
 }
 
 func (s *Session) queryHTTP(context.Context) (Operation, error) {

@@ -128,7 +128,7 @@ func (p *poller) poll(ctx context.Context) error {
 	for number, sum := range p.known {
 		known = append(known, api.KnownConfig{Config: p.config(listenedHTTP, number), MD5: sum})
 	}
-	answer, err := p.request(ctx, api.LongPoll(pollTime, known...).HTTPRequest)
+	answer, err := p.request(ctx, api.LongPoll(pollTime, known...))
 	if err != nil {
 		return err
 	}
@@ -145,7 +145,7 @@ func (p *poller) poll(ctx context.Context) error {
 // read reads a configuration that has changed. Its content is the number of the change.
 func (p *poller) read(ctx context.Context, number int) error {
 	id := p.configID(listenedHTTP, number)
-	content, err := p.request(ctx, api.V1.GetConfig(api.Config{DataID: id}).HTTPRequest)
+	content, err := p.request(ctx, api.V1.GetConfig(api.Config{DataID: id}))
 	if err != nil {
 		return err
 	}
@@ -157,8 +157,8 @@ func (p *poller) read(ctx context.Context, number int) error {
 	return err
 }
 
-func (p *poller) request(ctx context.Context, r wire.HTTPRequest) (body string, err error) {
-	message, err := client.EncodeHTTP(p.target.HTTPOptions(), r)
+func (p *poller) request(ctx context.Context, r api.Request) (body string, err error) {
+	message, err := p.encodeHTTP(r)
 	if err != nil {
 		return "", err
 	}

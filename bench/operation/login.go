@@ -25,7 +25,7 @@ func (s *Session) findLogin(ctx context.Context) (message []byte, lifetime time.
 	defer c.Close()
 
 	for _, r := range api.Logins(s.target.User, s.target.Password) {
-		message, err = client.EncodeHTTP(anonymous, r.HTTPRequest)
+		message, err = client.EncodeHTTP(anonymous, s.target.Complete(r).HTTPRequest)
 		if err != nil {
 			return nil, 0, err
 		}

@@ -88,7 +88,14 @@ func (b *beatingInstance) beat(ctx context.Context) error {
 		err = refused(s.api, answer)
 	}
 
-	b.isRegistered = err == nil && s.acceptsBeat(answer)
+	if err == nil {
+		err = s.problemOfBeat(answer)
+	}
+
+	b.isRegistered = err == nil
+	if errors.Is(err, errUnknownInstance) { // the next read shows the loss
+		return nil
+	}
 	return err
 }
 

@@ -141,7 +141,7 @@ func (s *Session) node(client int) *fixtures.Target { return s.nodes[client%len(
 
 // service returns a service of a kind: http, grpc, or those that change.
 func (s *Session) service(kind string, number int) api.Service {
-	return api.Service{Namespace: s.target.DefaultNamespace, Group: s.target.DefaultGroup, Name: fmt.Sprintf("%s-%s-%d", s.prefix, kind, number)}
+	return api.Service{Name: fmt.Sprintf("%s-%s-%d", s.prefix, kind, number)}
 }
 
 // instance returns an instance by its number, from 0 to the number of all instances of a kind. Successive numbers belong to
@@ -255,7 +255,7 @@ func (s *Session) undoLater(description string, r api.Request) error {
 	if s.target.Undo == nil {
 		return nil
 	}
-	c := undo.NewChange(description, r)
+	c := undo.NewChange(description, s.target.Complete(r))
 	// The instances of a service have entries of their own, unless they end with their connections.
 	c.Expires = c.Item == api.ServiceItem
 	entry, err := s.target.Undo.Record(c)

@@ -24,6 +24,7 @@ const (
 	EventCrash       = "crash"        // a sentence about a panic or an exception in the output of a node
 	EventLateness    = "lateness"     // the Lateness of the whole scenario
 	EventNotPrepared = "not-prepared" // why the data could not be written before the first fault
+	EventMissingPart = "missing-part" // a MissingPart
 	EventReplaced    = "replaced"     // why the scenario begins again on a new cluster
 )
 
@@ -46,6 +47,8 @@ type History struct {
 	Lateness Lateness
 	// NotPrepared is why the clients have not started, or "".
 	NotPrepared string
+	// MissingParts are the parts of the workload that were left out.
+	MissingParts []MissingPart
 	// Anomalies are the periods in which reads were wrong or operations failed.
 	Anomalies []Anomaly
 	// IsUpgrade is true if the faults are the planned steps of an upgrade, with the restarts that may follow them.
@@ -54,6 +57,17 @@ type History struct {
 	Offset time.Duration
 	// Start is the time of day from which all times count. The events do not have it, so Decode leaves it zero.
 	Start time.Time
+}
+
+// MissingPart is a part of the workload that the server cannot do.
+type MissingPart struct {
+	// Part is a feature or a part of package fixtures.
+	Part string `json:"part"`
+	// Reason says what the server has done. It is empty for a declared part, which gets no request.
+	Reason     string `json:"reason,omitempty"`
+	IsDeclared bool   `json:"declared,omitempty"`
+	// IsLost is true if the server of the baseline could do the part.
+	IsLost bool `json:"lost,omitempty"`
 }
 
 // Lateness says how much later than planned the timers of nacos-tck fired.
@@ -169,6 +183,9 @@ func (h *History) add(entry Entry, lastRead map[series]Entry) (err error) {
 		h.Lateness.Start = entry.Start - h.Lateness.Length
 	case e.Name == EventNotPrepared:
 		err = json.Unmarshal(e.Data, &h.NotPrepared)
+	case e.Name == EventMissingPart:
+		h.MissingParts = append(h.MissingParts, MissingPart{})
+		err = json.Unmarshal(e.Data, &h.MissingParts[len(h.MissingParts)-1])
 	case e.Name == EventCrash:
 		h.Crashes = append(h.Crashes, "")
 		err = json.Unmarshal(e.Data, &h.Crashes[len(h.Crashes)-1])

@@ -32,15 +32,23 @@ type examination struct {
 
 func (e examination) concerns(o history.Entry) bool { return slices.Contains(e.kinds, o.Kind) }
 
-// Check evaluates the invariant. It passes only if all faults had an effect, and the data could be read after them.
+// noData is the reason code of an invariant whose data the history lacks.
+const noData = "no-data"
+
+// Check evaluates the invariant. It passes only if all faults had an effect, the data could be read after them, and no part of the
+// workload that it needs is missing without a declaration.
 func (i Invariant) Check(h *history.History, l Limits) Result {
+	return i.withMissingParts(h, i.checkRecorded(h, l))
+}
+
+func (i Invariant) checkRecorded(h *history.History, l Limits) Result {
 	e := examination{h, l, i.Kinds}
 	if h.NotPrepared != "" {
 		reason := h.NotPrepared + "; this proves nothing, because " + Overload(h)
 		return Result{Verdict: reports.Inconclusive, Code: busy, Reason: reason, Obstacle: reports.ObstacleOverload}
 	}
 	if !slices.ContainsFunc(h.Reads, e.concerns) {
-		return Result{Verdict: reports.Inapplicable, Code: "no-data", Reason: "the scenario has no such data on this server"}
+		return Result{Verdict: reports.Inapplicable, Code: noData, Reason: "the scenario has no such data on this server"}
 	}
 	// A violation counts even if a fault did not work, or if some data could not be read.
 	if result := i.find(e); result != nil {

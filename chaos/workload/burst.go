@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 )
 
@@ -30,7 +31,9 @@ func (w *Workload) WriteBeforeFault(ctx context.Context, f cluster.Fault) {
 		for _, s := range w.sets {
 			w.startWriter(b, func() bool { return w.addOneItem(writing, s, n) })
 		}
-		w.startWriter(b, func() bool { return w.addOneInstance(writing, n) })
+		if !w.lacks(fixtures.PersistentInstances) {
+			w.startWriter(b, func() bool { return w.addOneInstance(writing, n) })
+		}
 	}
 
 	w.awaitWriters(ctx, &b.firstItemsAdded)

@@ -13,7 +13,12 @@ const stays, expires lifetime = true, false
 
 // removeAtEnd is called before the data is made. what is its kind: "an instance".
 func (w *Workload) removeAtEnd(what string, request variants, life lifetime) *undo.Entry {
-	change := undo.NewChange("delete "+what+" of the run "+w.prefix, request[0], request[1:]...)
+	var complete variants
+	for _, r := range request {
+		complete = append(complete, w.nodes[0].Complete(r))
+	}
+
+	change := undo.NewChange("delete "+what+" of the run "+w.prefix, complete[0], complete[1:]...)
 	change.Expires = life == expires
 	entry, err := w.Nodes[0].Undo.Record(change)
 	w.mu.Lock()

@@ -68,6 +68,9 @@ func checksum(content string) string {
 
 // listen starts the listeners of a configuration.
 func (w *Workload) listen(ctx context.Context, s history.Subject, c config) {
+	if w.lacks(fixtures.Configurations) {
+		return
+	}
 	if w.has(fixtures.HTTPv1) {
 		w.listenOverHTTP(ctx, s, c)
 	}

@@ -3,10 +3,13 @@ package workload
 import (
 	"context"
 	"crypto/rand"
+	"fmt"
 	"net/url"
+	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -19,17 +22,30 @@ type item struct {
 	read          reader
 	// required is false for data that a server may lack, or may not allow this user to write.
 	required bool
+	// parts are the parts of the workload that the item needs. The first part is missing if the server does not store the item.
+	parts []string
+}
+
+// needing returns the item with its parts.
+func (it item) needing(parts ...string) item {
+	it.parts = parts
+	return it
 }
 
 // data returns the items, each after those that it needs.
 func (w *Workload) data() []item {
+	const configs = fixtures.Configurations
+	configuration := func(name string, c config, content string) item {
+		return configItem(history.Subject{Kind: history.Configurations, Name: name}, c, content)
+	}
+
 	all := []item{
-		w.persistentItem(persistent.Name, w.service("persistent")),
-		configItem(changing, w.config("changing"), "first"),
-		configItem(history.Subject{Kind: history.Configurations, Name: "configuration"}, w.config("text"), "名称: 订单\r\nlimit: 100%+1\r\n"),
+		w.persistentItem(persistent.Name, w.service("persistent")).needing(fixtures.PersistentInstances),
+		configItem(changing, w.config("changing"), "first").needing(configs),
+		configuration("configuration", w.config("text"), "名称: 订单\r\nlimit: 100%+1\r\n").needing(configs),
 	}
 	if w.hasCompareAndSet() {
-		all = append(all, configItem(contended, w.config("contended"), "first"))
+		all = append(all, configItem(contended, w.config("contended"), "first").needing(fixtures.CompareAndSet, configs))
 	}
 	if w.with(UnusualContent) {
 		all = append(all, w.unusualContents()...)
@@ -37,16 +53,22 @@ func (w *Workload) data() []item {
 	for i := range all {
 		all[i].required = true
 	}
-	all = append(all, w.serviceSettings(), w.instanceSettings())
+
+	all = append(all,
+		w.serviceSettings().needing(fixtures.ServiceMetadata, fixtures.PersistentInstances),
+		w.instanceSettings().needing(fixtures.InstanceMetadata, fixtures.PersistentInstances))
 	if !w.with(AllData) {
 		return all
 	}
+
 	inNamespace := config{namespace: w.prefix, id: w.prefix + ".yaml"}
-	return append(all, w.namespace(),
-		w.persistentItem("persistent instance in a namespace", api.Service{Namespace: w.prefix, Group: "ORDERS", Name: w.prefix}),
-		configItem(history.Subject{Kind: history.Configurations, Name: "configuration in a namespace"}, inNamespace, "port: 8080"),
-		configItem(history.Subject{Kind: history.Configurations, Name: "large configuration"}, w.config("large"), strings.Repeat("key=value\n", 9000)),
-		configHistory(inNamespace),
+	serviceInNamespace := api.Service{Namespace: w.prefix, Group: "ORDERS", Name: w.prefix}
+	return append(all,
+		w.namespace().needing(fixtures.Namespaces),
+		w.persistentItem("persistent instance in a namespace", serviceInNamespace).needing(fixtures.Namespaces, fixtures.PersistentInstances),
+		configuration("configuration in a namespace", inNamespace, "port: 8080").needing(fixtures.Namespaces, configs),
+		configuration("large configuration", w.config("large"), strings.Repeat("key=value\n", 9000)).needing(fixtures.LargeConfigurations, configs),
+		configHistory(inNamespace).needing(fixtures.ConfigurationHistory, fixtures.Namespaces, configs),
 		w.account(api.User, url.Values{"username": {w.prefix}}, rand.Text()),
 		w.account(api.Role, url.Values{"username": {w.prefix}, "role": {w.prefix}}, ""),
 		w.account(api.Permission, url.Values{"role": {w.prefix}, "resource": {w.prefix + ":*:*"}, "action": {"r"}}, ""))
@@ -93,16 +115,30 @@ func (w *Workload) serviceSettings() item {
 }
 
 // overridden returns an instance as an operator changes it.
-func overridden(i api.Instance) api.Instance {
-	return i.With("weight", "0.5").With("metadata", `{"zone":"moved"}`)
+func (w *Workload) overridden(i api.Instance) api.Instance {
+	_, weight := w.weights()
+	return i.With("weight", fmt.Sprint(weight)).With("metadata", `{"zone":"moved"}`)
 }
 
 // overrideItem is present while an instance is listed with what an operator has set.
-func overrideItem(name string, i api.Instance) item {
+func (w *Workload) overrideItem(name string, i api.Instance) item {
 	list := inV1AndV3(func(v *api.Version) api.Request { return v.ListInstances(i.Service) })
-	it := mentioned(history.Metadata, name, list, i.IP, `"weight":0.5`, "moved")
-	it.write = []variants{update(overridden(i))}
-	return it
+	_, weight := w.weights()
+	isOverridden := func(h host) bool { return h.IP == i.IP && h.Weight == weight && h.Metadata["zone"] == "moved" }
+
+	return item{
+		Subject: history.Subject{Kind: history.Metadata, Name: name}, key: i.IP, value: history.Present,
+		write: []variants{update(w.overridden(i))},
+		read: reading(list, func(body string) items {
+			switch {
+			case body == "": // how 3.0 reports some errors
+				return nil
+			case slices.ContainsFunc(hostsOf(body), isOverridden):
+				return items{i.IP: history.Present}
+			}
+			return items{}
+		}),
+	}
 }
 
 // PersistentMetadata is the name of a subject. Stored histories have it, so it must not change.
@@ -110,7 +146,7 @@ const PersistentMetadata = "operator's metadata of a persistent instance"
 
 func (w *Workload) instanceSettings() item {
 	i := w.newPersistent(w.service("operated"), 0)
-	it := overrideItem(PersistentMetadata, i)
+	it := w.overrideItem(PersistentMetadata, i)
 	it.write = append([]variants{register(i)}, it.write...)
 	it.remove = []variants{deleteService(i.Service), deregister(i)}
 	return it
@@ -133,7 +169,7 @@ func (w *Workload) betaConfig() item {
 	it := mentioned(history.Configurations, "beta configuration", c.request((*api.Version).GetBeta), c.id, "for some")
 	it.write = []variants{c.publish("for all", nil), c.publish("for some", map[string]string{"betaIps": "127.63.0.1"})}
 	it.remove = []variants{c.remove(), c.request((*api.Version).DeleteBeta)}
-	return it
+	return it.needing(fixtures.BetaConfigurations, fixtures.Configurations)
 }
 
 // configHistory is not for the default namespace, whose history Nacos 3 is known not to take over.
@@ -146,5 +182,5 @@ func (w *Workload) account(kind api.AccountKind, id url.Values, password string)
 	it := mentioned(history.Accounts, string(kind), inV1AndV3(func(v *api.Version) api.Request { return v.FindAccount(kind, id) }), w.prefix)
 	it.write = []variants{inV1AndV3(func(v *api.Version) api.Request { return v.CreateAccount(kind, id, password) })}
 	it.remove = []variants{inV1AndV3(func(v *api.Version) api.Request { return v.DeleteAccount(kind, id) })}
-	return it
+	return it.needing(fixtures.Accounts)
 }

@@ -139,7 +139,8 @@ func (w *Workload) unusualContents() (all []item) {
 		{"spaces", "spaces at its ends", " \tport: 80 \n\n"},
 		{"zero", "a checksum that begins with 0", "a"},
 	} {
-		all = append(all, configItem(history.Subject{Kind: history.Configurations, Name: "configuration with " + c.what}, w.config(c.id), c.content))
+		subject := history.Subject{Kind: history.Configurations, Name: "configuration with " + c.what}
+		all = append(all, configItem(subject, w.config(c.id), c.content).needing(fixtures.Configurations))
 	}
 	return all
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/javahash"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -65,7 +66,7 @@ func (c *checkedInstances) parse(body string) items {
 // startHealthChecks registers two persistent instances for each node that answer their checks, of which one instance stops at the first
 // fault, and an instance without checks. Nacos 1.x is left out: its nodes begin to exchange the health only a minute after their start.
 func (w *Workload) startHealthChecks(ctx context.Context) error {
-	if !w.Probes || release.Is1x(w.Nodes[0].Line) {
+	if !w.Probes || release.Is1x(w.Nodes[0].Line) || w.lacks(fixtures.PersistentInstances) {
 		return nil
 	}
 
@@ -94,7 +95,9 @@ func (w *Workload) startHealthChecks(ctx context.Context) error {
 		return nil
 	}
 
-	w.storeUnchecked(ctx, s, c, read)
+	if !w.lacks(fixtures.UncheckedInstances) {
+		w.storeUnchecked(ctx, s, c, read)
+	}
 	w.watch(ctx, health, w.durablePeriod(), read)
 	return w.journalError()
 }
@@ -171,6 +174,6 @@ func (w *Workload) storeUnchecked(ctx context.Context, s api.Service, c *checked
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		delete(c.expected, i.Address())
-		w.note("Not tested: a persistent instance without health checks, because %v.", err)
+		w.goOnWithout("a persistent instance without health checks", err, fixtures.UncheckedInstances)
 	}
 }

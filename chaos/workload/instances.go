@@ -41,6 +41,23 @@ func instancesIn(body string) items { return hostsIn(body, host.value) }
 
 // hostsIn is instancesIn with other values.
 func hostsIn(body string, value func(host) string) items {
+	hosts := hostsOf(body)
+	if hosts == nil {
+		return nil
+	}
+
+	found := items{}
+	for _, h := range hosts {
+		// A client that has moved to another node can be listed twice.
+		if address := h.address(); found[address] == history.Absent || found[address] == history.Unhealthy {
+			found[address] = value(h)
+		}
+	}
+	return found
+}
+
+// hostsOf returns nil if the body is no list of instances.
+func hostsOf(body string) []host {
 	var list struct {
 		Hosts, Data []host
 		ServiceInfo struct{ Hosts []host }
@@ -48,18 +65,11 @@ func hostsIn(body string, value func(host) string) items {
 	if json.Unmarshal([]byte(body), &list) != nil {
 		return nil
 	}
+
 	for _, hosts := range [][]host{list.Hosts, list.Data, list.ServiceInfo.Hosts} {
-		if hosts == nil {
-			continue
+		if hosts != nil {
+			return hosts
 		}
-		found := items{}
-		for _, h := range hosts {
-			// A client that has moved to another node can be listed twice.
-			if address := h.address(); found[address] == history.Absent || found[address] == history.Unhealthy {
-				found[address] = value(h)
-			}
-		}
-		return found
 	}
 	return nil
 }

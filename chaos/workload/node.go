@@ -63,8 +63,9 @@ func (n *node) send(ctx context.Context, limit time.Duration, all variants) answ
 	var refusal answer
 	for i := range all {
 		at := (first + i) % len(all)
-		x := n.http.Do(ctx, all[at].HTTPRequest)
-		n.log.Wrote(all[at].HTTPRequest, api.HTTPAnswer(x))
+		request := n.Complete(all[at]).HTTPRequest
+		x := n.http.Do(ctx, request)
+		n.log.Wrote(request, api.HTTPAnswer(x))
 		a := httpAnswer(x)
 		if a.node = n.index; a.outcome != history.Refused {
 			n.accepted.Store(route, at)
@@ -97,7 +98,7 @@ func httpAnswer(x wire.HTTPExchange) answer {
 		outcome:  history.Failed, sent: x.Sent, received: x.Received,
 	}
 	response := api.HTTPAnswer(x)
-	succeeded := response.Acknowledged()
+	succeeded := response.Acknowledged() || response.AcceptsBeatWithoutCode()
 	if x.Method == http.MethodGet || strings.HasSuffix(x.URL, "/listener") { // the answer is data
 		succeeded = x.Status == http.StatusOK && x.Err == "" && (a.code() == 0 || a.code() == http.StatusOK)
 	}

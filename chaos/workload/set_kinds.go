@@ -13,6 +13,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -36,6 +37,7 @@ const setGroup = "TCK_CHAOS"
 func (w *Workload) configSet() *set {
 	return &set{
 		Subject: history.Subject{Kind: history.Configurations, Name: "added configurations"}, every: 1, read: readConfigs,
+		parts: []string{fixtures.Configurations},
 		newItem: func(name string) setItem {
 			c := config{group: setGroup, id: w.prefix + "-added-" + name}
 			content := "item " + name
@@ -86,7 +88,7 @@ func readConfigs(ctx context.Context, n *node, expected items) (all items, shown
 
 func (w *Workload) namespaceSet() *set {
 	return &set{
-		Subject: history.Subject{Kind: history.Namespaces, Name: "added namespaces"}, every: 2,
+		Subject: history.Subject{Kind: history.Namespaces, Name: "added namespaces"}, every: 2, parts: []string{fixtures.Namespaces},
 		read: keysIn(inV1AndV3((*api.Version).ListNamespaces)),
 		newItem: func(name string) setItem {
 			id := w.setName(name)
@@ -114,7 +116,8 @@ func (w *Workload) roleSet() *set {
 
 	return &set{
 		Subject: history.Subject{Kind: history.Accounts, Name: "added roles"}, every: 2, needs: []item{found}, read: keysIn(find(api.Role)),
-		most: 450, // the read gets one page of 500, and other clients may be adding
+		parts: []string{fixtures.Accounts},
+		most:  450, // the read gets one page of 500, and other clients may be adding
 		newItem: func(role string) setItem {
 			id := url.Values{"username": {name}, "role": {w.setName(role)}}
 			return setItem{
@@ -150,6 +153,7 @@ func (w *Workload) metadataSet() *set {
 	s := w.service("reweighted")
 	w.removeAtEnd("a service", deleteService(s), expires)
 
+	_, overriddenWeight := w.weights()
 	list := reading(inV1AndV3(func(v *api.Version) api.Request { return v.ListInstances(s) }), func(body string) items {
 		return hostsIn(body, func(h host) string {
 			if h.Weight != overriddenWeight {
@@ -160,16 +164,14 @@ func (w *Workload) metadataSet() *set {
 	})
 	return &set{
 		Subject: history.Subject{Kind: history.Metadata, Name: "added weights"}, every: 2,
-		read: func(ctx context.Context, n *node, _ items) (items, answer) { return list(ctx, n) },
+		parts: []string{fixtures.InstanceMetadata, fixtures.PersistentInstances},
+		read:  func(ctx context.Context, n *node, _ items) (items, answer) { return list(ctx, n) },
 		newItem: func(name string) setItem {
 			i := w.newPersistent(s, int(name[len(name)-1])) // the owners take turns
 			return setItem{
 				key: i.Address(), value: history.Present,
-				prepare: register(i), add: update(overridden(i)), remove: update(i), cleanUp: deregister(i),
+				prepare: register(i), add: update(w.overridden(i)), remove: update(i), cleanUp: deregister(i),
 			}
 		},
 	}
 }
-
-// overriddenWeight is the weight that overridden sets.
-const overriddenWeight = 0.5

@@ -31,6 +31,8 @@ type set struct {
 	every int
 	// most, if not 0, is the number of items after which no client adds another.
 	most int
+	// parts are as for an item.
+	parts []string
 	// needs are stored before the first item.
 	needs   []item
 	newItem func(name string) setItem
@@ -60,8 +62,11 @@ func (w *Workload) prepareSets(ctx context.Context) error {
 	}
 
 	for _, s := range w.newSets() {
+		if w.lacks(s.parts...) {
+			continue
+		}
 		if err := w.prepareSet(ctx, s); err != nil {
-			w.note("Not tested: %s, because %v.", s.Name, err)
+			w.goOnWithout(s.Name, err, s.parts...)
 			continue
 		}
 		w.sets = append(w.sets, s)

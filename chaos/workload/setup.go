@@ -4,6 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
@@ -18,6 +21,7 @@ import (
 const (
 	// requiredTime is how long a cluster may take to store required data. One that has just started still elects its leaders.
 	requiredTime = time.Minute
+	// optionalTime is for other data, and for a refusal that no repetition is likely to change.
 	optionalTime = 15 * time.Second
 	retryDelay   = 250 * time.Millisecond
 )
@@ -28,6 +32,10 @@ func (w *Workload) writeData(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if err := w.findInstanceParts(ctx); err != nil {
+		return err
+	}
+
 	data := w.data()
 	// An upgrade may bring a release that the beta harms.
 	switch risk := deployment.WithAnyRelease().RiskOf(harm.GrayRelease); {
@@ -36,31 +44,49 @@ func (w *Workload) writeData(ctx context.Context) error {
 	case w.with(AllData):
 		w.note("The data has no beta configuration: %s.", risk.Effect)
 	}
-	if w.with(Overridden) && w.has(fixtures.GRPC) {
+	if w.with(Overridden) && w.has(fixtures.GRPC) && !w.lacks(fixtures.InstanceMetadata) {
 		data = append(data, w.overriddenProvider(ctx))
 	}
+
 	for _, it := range data {
-		var removals []*undo.Entry
-		for _, request := range it.remove {
-			removals = append(removals, w.removeAtEnd("the "+it.Name, request, stays))
+		if w.lacks(it.parts...) {
+			continue
 		}
-		if err := w.journalError(); err != nil {
+		if err := w.writeItemOfSetUp(ctx, it); err != nil {
 			return err
 		}
-		switch err := w.store(ctx, it); {
-		case err == nil && it.Kind != history.CompareAndSet:
-			w.watch(ctx, it.Subject, w.durablePeriod(), it.read)
-		case err == nil:
-		case it.required || ctx.Err() != nil:
-			return fmt.Errorf("expected a healthy cluster before the first fault: %s: %w", it.Name, err)
-		default:
-			if errors.Is(err, errRefused) && len(it.write) == 1 {
-				for _, removal := range removals {
-					removal.Forget()
-				}
+	}
+	return nil
+}
+
+// writeItemOfSetUp stores an item and begins to watch it. It returns an error only if the workload cannot go on without the item.
+func (w *Workload) writeItemOfSetUp(ctx context.Context, it item) error {
+	var removals []*undo.Entry
+	for _, request := range it.remove {
+		removals = append(removals, w.removeAtEnd("the "+it.Name, request, stays))
+	}
+	if err := w.journalError(); err != nil {
+		return err
+	}
+
+	err := w.store(ctx, it)
+	if err == nil && it.Subject == persistent {
+		w.confirmPersistent(ctx, w.service("persistent"))
+	}
+
+	switch {
+	case err == nil && it.Kind != history.CompareAndSet && !w.lacks(it.parts...):
+		w.watch(ctx, it.Subject, w.durablePeriod(), it.read)
+	case err == nil:
+	case ctx.Err() != nil || (it.required && !w.isInability(err)):
+		return fmt.Errorf("expected a healthy cluster before the first fault: %s: %w", it.Name, err)
+	default:
+		if errors.Is(err, errRefused) && len(it.write) == 1 {
+			for _, removal := range removals {
+				removal.Forget()
 			}
-			w.note("Not tested: %s, because %v.", it.Name, err)
 		}
+		w.goOnWithout(it.Name, err, it.parts...)
 	}
 	return nil
 }
@@ -81,46 +107,106 @@ func (w *Workload) awaitSafeWrites(ctx context.Context) (deployment harm.Deploym
 
 var errRefused = errors.New("the server does not have this API, or does not allow it without another --user")
 
+// storeError is the error of store.
+type storeError struct {
+	error
+	// status is that of the last answer, or 0.
+	status int
+	// isAccepted is true if the server has acknowledged all writes, and a read has failed.
+	isAccepted bool
+}
+
+func (e *storeError) Unwrap() error { return e.error }
+
 // store writes an item and waits until every node shows it.
 func (w *Workload) store(ctx context.Context, it item) error {
-	deadline := time.Now().Add(optionalTime)
-	if it.required && !w.ShortSetUp {
-		deadline = time.Now().Add(requiredTime)
+	began := time.Now()
+	isLate := func(a answer) bool {
+		// A part that is left out changes the verdict, so a server that may only be busy gets as much time as for required data.
+		isPatient := it.required || (w.MayLeaveOut && !isFinal(a.Status))
+		if isPatient && !w.ShortSetUp {
+			return time.Since(began) > requiredTime
+		}
+		return time.Since(began) > optionalTime
 	}
-	retry := func(problem string, try func() (answer, bool)) error {
+
+	isAccepted := false
+	retry := func(try func() (a answer, problem string)) error {
 		for {
-			switch a, done := try(); {
-			case done:
+			a, problem := try()
+			switch {
+			case problem == "":
 				return nil
 			case a.outcome == history.Refused:
-				return fmt.Errorf("%w (status %d)", errRefused, a.Status)
-			case time.Now().After(deadline) || !Sleep(ctx, retryDelay):
-				return fmt.Errorf("%s %s; it answers: %s", history.NodeName(a.node), problem, a.problem())
+				return &storeError{w.refusal(a), a.Status, isAccepted}
+			case isLate(a) || !Sleep(ctx, retryDelay):
+				return &storeError{errors.New(history.NodeName(a.node) + " " + problem), a.Status, isAccepted}
 			}
 		}
 	}
+
 	written := noRequest()
 	for _, request := range it.write {
-		if err := retry("does not store it", func() (answer, bool) {
+		err := retry(func() (answer, string) {
 			written = w.nodes[0].send(context.WithoutCancel(ctx), durableTime, request)
-			return written, written.outcome == history.OK
-		}); err != nil {
-			return err
-		}
-	}
-	for _, n := range w.nodes {
-		if err := retry("does not show what node 0 has stored", func() (answer, bool) {
-			found, a := it.read(ctx, n)
-			if a.outcome == history.OK {
-				a.Body = "without it" // lists can have data of others
+			if written.outcome == history.OK {
+				return written, ""
 			}
-			return a, found[it.key] == it.value
-		}); err != nil {
+			return written, "does not store it; it answers: " + written.problem()
+		})
+		if err != nil {
 			return err
 		}
 	}
+
+	isAccepted = true
+	for _, n := range w.nodes {
+		err := retry(func() (answer, string) {
+			found, a := it.read(ctx, n)
+			return a, it.problemIn(found, a)
+		})
+		if err != nil {
+			return err
+		}
+	}
+
 	w.write(history.Operation{Subject: it.Subject, Client: "set-up", Key: it.key, Value: it.value}, written)
 	return nil
+}
+
+// refusal returns the error for an answer with the outcome history.Refused.
+func (w *Workload) refusal(a answer) error {
+	if !w.MayLeaveOut || a.Status == http.StatusForbidden {
+		return fmt.Errorf("%w (status %d)", errRefused, a.Status)
+	}
+
+	route, _, _ := strings.Cut(a.URL, "?")
+	if address, err := url.Parse(route); err == nil {
+		route = address.Path
+	}
+	return missingRouteError(fmt.Sprintf("%s %s answers %d", a.Method, route, a.Status))
+}
+
+// missingRouteError is errRefused for a route that no login would open.
+type missingRouteError string
+
+func (e missingRouteError) Error() string { return string(e) }
+func (e missingRouteError) Unwrap() error { return errRefused }
+
+// problemIn says how a read differs from the item, or returns "". It does not quote a list, which can have the data of others.
+func (it item) problemIn(found items, a answer) string {
+	const start = "does not show what node 0 has accepted"
+
+	switch value := found[it.key]; {
+	case value == it.value:
+		return ""
+	case a.outcome != history.OK:
+		return start + "; it answers: " + a.problem()
+	case value == history.Absent:
+		return start + "; its answer lacks it"
+	default:
+		return fmt.Sprintf("%s: expected %q, found %q", start, it.value, value)
+	}
 }
 
 // overriddenProvider starts a gRPC client, and returns the change that an operator makes to its instance.
@@ -134,5 +220,5 @@ func (w *Workload) overriddenProvider(ctx context.Context) item {
 			}
 		})
 	})
-	return overrideItem("operator's metadata of an ephemeral instance", i)
+	return w.overrideItem("operator's metadata of an ephemeral instance", i).needing(fixtures.InstanceMetadata)
 }

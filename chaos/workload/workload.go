@@ -28,9 +28,15 @@ type Options struct {
 	Nodes []*fixtures.Target
 	// Mover is nil if the nodes keep their addresses.
 	Mover cluster.Mover
-	// Unsupported are features that the clients do not use.
+	// Unsupported are features that the clients do not use. With MayLeaveOut, they can also name parts of the workload.
 	Unsupported []string
-	Extras      []Extra
+	// Ways gives the form of the HTTP requests, and names the registrations that the server has refused.
+	Ways api.Ways
+	// MayLeaveOut makes a few trial writes, and goes on without the parts that the server cannot do. The history names those parts.
+	MayLeaveOut bool
+	// PartsOfBaseline are the parts that the server of a baseline could do.
+	PartsOfBaseline []string
+	Extras          []Extra
 	// SDK is a real client library, or nil. It needs real time.
 	SDK fixtures.SDK
 	// Leaves1x stops the writes of persistent instances after the set-up, until all nodes have left the mode of Nacos 1.x. Until
@@ -61,6 +67,10 @@ type Workload struct {
 	prefix string
 	server *fixtures.Remote
 	nodes  []*node
+	// missingParts are the parts that were left out. They change only during the set-up.
+	missingParts []string
+	// closedParts have data that the server does not let this user write.
+	closedParts []string
 
 	sets []*set
 	// adding are the writers of the sets.
@@ -102,7 +112,9 @@ func Start(ctx context.Context, o Options, rec *engine.Recorder) (*Workload, err
 		Options: o, recorder: recorder{rec}, prefix: "tck-chaos-" + redact.TestID(random.Uint32()), address: random.Uint32(),
 		server: fixtures.NewRemote(o.Nodes[0], o.Unsupported...), connections: map[*connection]bool{},
 	}
-	for i, t := range o.Nodes {
+	for i, given := range o.Nodes {
+		t := new(*given)
+		t.Ways = o.Ways
 		w.nodes = append(w.nodes, &node{
 			Target: t, index: i, log: o.Nodes[0].Undo, http: wire.NewHTTPClient(t.HTTPOptions()), accepted: new(sync.Map), readTime: requestTime,
 		})
@@ -118,7 +130,7 @@ func Start(ctx context.Context, o Options, rec *engine.Recorder) (*Workload, err
 		rec.Mark(history.EventReady)
 		return w, nil
 	}
-	for _, prepare := range []func(context.Context) error{w.writeData, w.prepareSets, w.startHealthChecks, w.startExtras} {
+	for _, prepare := range []func(context.Context) error{w.leaveOutDeclared, w.writeData, w.prepareSets, w.startHealthChecks, w.startExtras} {
 		if err := prepare(ctx); err != nil {
 			w.Close()
 			return nil, err
@@ -168,7 +180,9 @@ func (w *Workload) Close() {
 	}
 }
 
-func (w *Workload) has(feature string) bool { return w.server.Feature(feature) == fixtures.Answered }
+func (w *Workload) has(feature string) bool {
+	return w.server.Feature(feature) == fixtures.Answered && !w.lacks(feature)
+}
 
 func (w *Workload) with(extra Extra) bool { return slices.Contains(w.Extras, extra) }
 
@@ -176,7 +190,7 @@ func (w *Workload) with(extra Extra) bool { return slices.Contains(w.Extras, ext
 func (w *Workload) node(number int) *node { return w.nodes[number%len(w.nodes)] }
 
 func (w *Workload) service(name string) api.Service {
-	return api.Service{Namespace: w.Nodes[0].DefaultNamespace, Group: w.Nodes[0].DefaultGroup, Name: w.prefix + "-" + name}
+	return api.Service{Name: w.prefix + "-" + name}
 }
 
 // newInstance returns an instance with an address that no other one has, and that the given one of the sorted members owns. Its
@@ -184,7 +198,8 @@ func (w *Workload) service(name string) api.Service {
 func (w *Workload) newInstance(s api.Service, owner int) api.Instance {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	i := api.Instance{Service: s, Port: 9, Params: map[string]string{"weight": "2.5", "metadata": `{"zone":"华东"}`}}
+	weight, _ := w.weights()
+	i := api.Instance{Service: s, Port: 9, Params: map[string]string{"weight": fmt.Sprint(weight), "metadata": `{"zone":"华东"}`}}
 	for i.IP == "" || javahash.Owner(i.Address(), len(w.nodes)) != owner%len(w.nodes) {
 		w.address++
 		i.IP = fmt.Sprintf("127.%d.%d.%d", 64+w.address/254/256%64, w.address/254%256, 1+w.address%254)

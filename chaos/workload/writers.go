@@ -32,6 +32,9 @@ func (w *Workload) hasCompareAndSet() bool {
 // they could then arrive after the data is removed.
 func (w *Workload) startWriters(ctx context.Context) {
 	w.running.Go(func() {
+		if w.lacks(fixtures.PersistentInstances) {
+			return
+		}
 		if w.Leaves1x && !w.awaitSwitch(ctx) {
 			return
 		}
@@ -39,10 +42,14 @@ func (w *Workload) startWriters(ctx context.Context) {
 			w.running.Go(func() { w.writeInstances(ctx, n) })
 		}
 	})
+	if w.lacks(fixtures.Configurations) {
+		return
+	}
+
 	for _, n := range w.nodes {
 		w.running.Go(func() { w.publish(ctx, n) })
 	}
-	if w.hasCompareAndSet() {
+	if w.hasCompareAndSet() && !w.lacks(fixtures.CompareAndSet) {
 		w.running.Go(func() { w.contend(ctx) })
 	}
 	w.listen(ctx, changing, w.config("changing"))

@@ -31,6 +31,19 @@ func (a Answer) Acknowledged() bool {
 	return hasCode && slices.Contains([]int{0, http.StatusOK, V1.BeatAccepted}, int(code)) && object["data"] != false
 }
 
+// AcceptsBeatWithoutCode reports whether the answer to a beat over v1 has an interval and no code, which the Java client takes for success.
+// Source: nacos 1.4.8 client/naming/beat/BeatReactor.java
+func (a Answer) AcceptsBeatWithoutCode() bool {
+	if a.Status != http.StatusOK || a.Err != "" || !strings.Contains(a.Body, `"clientBeatInterval"`) {
+		return false
+	}
+
+	object := a.JSON()
+	_, hasInterval := object["clientBeatInterval"].(float64)
+	_, hasCode := object["code"]
+	return hasInterval && !hasCode
+}
+
 // notFound matches the errors of all versions for data that does not exist.
 var notFound = regexp.MustCompile(`(?i)not exist|resource not found|not in beta|remove beta data error|` +
 	`(^|[^/\w])(service|instance|cluster|config)\b[^"]* not found|no (matched ip|ips|service)[^"]* found`)

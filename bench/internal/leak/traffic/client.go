@@ -101,7 +101,7 @@ func (c *Client) canUndo(k Kind) bool {
 		return true
 	}
 
-	conn := &connection{http: wire.NewHTTPClient(c.target.HTTPOptions()), journal: c.target.Undo}
+	conn := &connection{http: wire.NewHTTPClient(c.target.HTTPOptions()), journal: c.target.Undo, complete: c.target.Complete}
 	defer conn.close()
 
 	for _, request := range c.deletionsOf(c.newItems(k, 1), k.row.undo) {
@@ -219,7 +219,7 @@ func (c *Client) undoLater(items []item, deletions ...step) error {
 	}
 
 	for _, request := range c.deletionsOf(items, deletions) {
-		change := undo.NewChange(fmt.Sprintf("delete an item of the search for leaks (%s)", request.Item), request)
+		change := undo.NewChange(fmt.Sprintf("delete an item of the search for leaks (%s)", request.Item), c.target.Complete(request))
 		change.Expires = expires(request)
 		entry, err := c.target.Undo.Record(change)
 		if err != nil {

@@ -23,14 +23,16 @@ type connection struct {
 	grpc    *session.Conn
 	http    *wire.HTTPClient
 	journal *undo.Log
-	pushes  atomic.Int64
+	// complete is fixtures.Target.Complete.
+	complete func(api.Request) api.Request
+	pushes   atomic.Int64
 	// resume is nil while the client reads its pushes. Otherwise the client waits for this channel to be closed.
 	resume atomic.Pointer[chan struct{}]
 }
 
 // connect opens a connection for the transport of an item, as an application with the name of that item.
 func (c *Client) connect(ctx context.Context, i item) (conn *connection, err error) {
-	conn = &connection{journal: c.target.Undo}
+	conn = &connection{journal: c.target.Undo, complete: c.target.Complete}
 	if i.api != api.GRPC {
 		conn.http = wire.NewHTTPClient(c.target.HTTPOptions())
 		return conn, nil
@@ -199,6 +201,7 @@ func (c *connection) exchange(ctx context.Context, r api.Request) api.Answer {
 	defer cancel()
 
 	if c.grpc == nil {
+		r = c.complete(r)
 		answer := api.HTTPAnswer(c.http.Do(ctx, r.HTTPRequest))
 		c.journal.Wrote(r.HTTPRequest, answer)
 		return answer

@@ -41,7 +41,7 @@ func (c *Client) sendHeld(ctx context.Context, items []item) error {
 
 	if items[0].kind.leaving == expired {
 		for _, i := range items {
-			request := api.LongPoll(shortestPoll, i.keys("")...)
+			request := c.target.Complete(api.LongPoll(shortestPoll, i.keys("")...))
 			c.background.Go(func() { c.target.HTTPOptions().Send(c.open, request.HTTPRequest, timeout) })
 			poll.Sleep(ctx, pauseAfterPoll)
 		}

@@ -104,7 +104,7 @@ func (i item) service() api.Service {
 	if i.namespace != "" {
 		return api.Service{Namespace: i.namespace, Group: i.namespace, Name: i.name()}
 	}
-	return api.Service{Namespace: i.client.target.DefaultNamespace, Group: i.client.target.DefaultGroup, Name: i.name()}
+	return api.Service{Name: i.name()}
 }
 
 // address returns a new loopback address with the port of the server, so that health checks reach no other program.

@@ -42,6 +42,8 @@ type benchFlags struct {
 	pods   podFlags
 	most   float64 // --max of bench pair
 	pids   []int   // --server-pid of bench pair
+	// unsupported are the declarations in --expectations of bench pair.
+	unsupported []string
 
 	meters    [2]*meter.Meter // of the server, or of both of a pair
 	again     string          // the command that repeats the test, if bench run cannot

@@ -25,7 +25,7 @@ import (
 )
 
 func newPair() *cobra.Command {
-	var a, b, most string
+	var a, b, most, expectations string
 	var turns int
 	var leaks bool
 	f := benchFlags{}
@@ -43,7 +43,7 @@ Each server is a URL or a list of them, a distribution, an image with its tag, a
 the reference server. The other flags apply to each server that can have them.
 
 Exit codes: 0 if the second server is not worse, 1 if it is or misses a threshold, 2 if that is neither shown nor ruled out.
-An API that only the second server lacks makes it worse, unless it reports a later release that has removed that API.`,
+An API or an operation that only the second server lacks makes it worse, unless a later release has removed that API.`,
 		Example: `  nacos-tck bench pair all --a nacos-server-2.5.1.zip --b nacos-server-3.0.3.zip
   nacos-tck bench pair --a 'old/nacos-tck serve --port {port}' --b 'new/nacos-tck serve --port {port}'`,
 		Args: optionalScenario,
@@ -55,6 +55,9 @@ An API that only the second server lacks makes it worse, unless it reports a lat
 			}
 			if a == "" || b == "" {
 				return exit.Usage("expected two servers: name them with --a and --b")
+			}
+			if f.unsupported, err = readUnsupported(expectations); err != nil {
+				return err
 			}
 			if scenarioName(args) == scenario.SetName {
 				return f.second.advise(f.pairSet(c, f.target.Pair(a, b), leaks))
@@ -83,6 +86,7 @@ An API that only the second server lacks makes it worse, unless it reports a lat
 	c.Flags().IntVar(&turns, "turns", 40, "`number` of parts of a test with a fixed length, each of which compares the servers once")
 	c.Flags().StringVar(&most, "max", "", "largest `percentage` by which --b may be worse; default: rule out 5%, and fail from a clear 2%")
 	c.Flags().BoolVar(&leaks, "leaks", false, "let \"all\" search for leaks even on running servers, which it can exhaust; =false: on no server")
+	c.Flags().StringVar(&expectations, "expectations", "", "`file` that declares what the servers cannot do as unsupported")
 	c.Flags().IntSliceVar(&f.pids, "server-pid", nil, "`ids` of the processes of the running servers on this machine (Linux): 4711,4712")
 	c.Flags().StringVar(&f.out, "out", "", "write report.html, comparison.json, summary.md, junit.xml and the output of the servers to a `directory`")
 	f.registerThresholds(c.Flags())
@@ -90,6 +94,19 @@ An API that only the second server lacks makes it worse, unless it reports a lat
 	f.target.RegisterAccess(c)
 	f.target.RegisterStart(c)
 	return c
+}
+
+// readUnsupported returns nothing without a file.
+func readUnsupported(file string) ([]string, error) {
+	if file == "" {
+		return nil, nil
+	}
+
+	known, err := fixtures.LoadExpectations(file)
+	if err != nil {
+		return nil, exit.With(reports.ExitUsage, err)
+	}
+	return known.DeclaresUnsupported(), nil
 }
 
 const (
@@ -188,7 +205,7 @@ func (f *benchFlags) useBoth(c *cobra.Command, a, b cli.TargetFlags, s *scenario
 
 // judgePair runs a comparison, cleans up, and reports.
 func (f *benchFlags) judgePair(c *cobra.Command, a, b fixtures.Source, run func(bench.Options) (compare.Pairs, error)) error {
-	o := bench.Options{Seed: uint64(rand.Uint32()), Timeout: f.Timeout, Max: f.most, PairMeters: f.meters}
+	o := bench.Options{Seed: uint64(rand.Uint32()), Timeout: f.Timeout, Max: f.most, PairMeters: f.meters, Unsupported: f.unsupported}
 	var cleaners []*fixtures.Cleaner
 	for _, source := range []fixtures.Source{a, b} {
 		cleaners = append(cleaners, fixtures.NewCleaner(c.Context(), 0, source.Target().All()...))

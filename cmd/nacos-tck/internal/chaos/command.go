@@ -91,8 +91,11 @@ func (f *Flags) runScenarios(c *cobra.Command, names []string) error {
 	if err := f.checkSteps(named); err != nil {
 		return err
 	}
-	if o.Expectations, err = f.readBaseline(all); err != nil {
+	if o.Earlier, err = f.readBaseline(); err != nil {
 		return exit.Usage("--baseline: %w", err)
+	}
+	if o.Earlier != nil {
+		o.Expectations = chaos.Baseline(o.Earlier, all)
 	}
 	if len(named) > 0 { // the others stay in the plan, so that one file of expectations serves all
 		o.Labels = "(" + strings.Join(labels, " || ") + ")"
@@ -110,8 +113,8 @@ func (f *Flags) runScenarios(c *cobra.Command, names []string) error {
 	})
 }
 
-// readBaseline returns no expectations without --baseline.
-func (f *Flags) readBaseline(scenarios []scenario.Scenario) ([]reports.Expectation, error) {
+// readBaseline returns nil without --baseline.
+func (f *Flags) readBaseline() (*reports.Run, error) {
 	if f.baseline == "" {
 		return nil, nil
 	}
@@ -123,7 +126,7 @@ func (f *Flags) readBaseline(scenarios []scenario.Scenario) ([]reports.Expectati
 	if earlier.Kind != reports.ChaosRun {
 		return nil, fmt.Errorf("expected the results of a chaos run, found another kind of run in %s: name what chaos has written to --out", f.baseline)
 	}
-	return chaos.Baseline(earlier, scenarios), nil
+	return earlier, nil
 }
 
 // checkSteps refuses, before a server starts, the scenarios that no cluster of the chosen size can have.

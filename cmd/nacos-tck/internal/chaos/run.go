@@ -212,6 +212,7 @@ func printVerdict(c *cobra.Command, v chaos.Verdict, showsProgress bool) {
 // renewed returns the expectations from which --write-expectations starts. They have the failures of the run, with room for chance.
 func (f *Flags) renewed(run *reports.Run, o chaos.Options) *fixtures.Expectations {
 	known := f.known.WithoutOutdated(run)
+	known.Unsupported = slices.Concat(known.Unsupported, chaos.Unsupported(run))
 	known.Known = slices.Concat(known.Known, chaos.KnownFailures(run, o.Scenarios, known.Known))
 	return known
 }

@@ -1,0 +1,52 @@
+package bench
+
+import (
+	"context"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/bench/scenario"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/internal/ways"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// findWays chooses the form of the HTTP requests for the first server, and gives it to all servers. So a pair gets the same requests,
+// and a new build that refuses them is worse.
+func findWays(ctx context.Context, hasLoadOverHTTP bool, sources ...fixtures.Source) {
+	first := *sources[0].Target()
+	options := ways.Options{}
+
+	if hasLoadOverHTTP {
+		first.API = fixtures.HTTPAPI(sources[0])
+		options.Has = func(feature string) bool {
+			return feature == first.API.Client && sources[0].Feature(feature) == fixtures.Answered
+		}
+		options.Instances = mayRegister(ctx, &first)
+	}
+
+	found := ways.Find(ctx, &first, options)
+	for _, source := range sources {
+		source.Target().Ways = api.Ways{Form: found.Form}
+	}
+	sources[0].Target().Ways = found
+
+	// If one server needs the default names, both get them.
+	for _, needing := range sources {
+		for _, source := range sources {
+			if t := needing.Target(); t.DefaultNamespace != "" {
+				source.Target().DefaultNamespace = t.DefaultNamespace
+				source.Target().DefaultGroup = t.DefaultGroup
+			}
+		}
+	}
+}
+
+func usesHTTP(s *scenario.Scenario) bool {
+	return slices.ContainsFunc(s.Operations, func(o scenario.Operation) bool { return o.Over == "http" })
+}
+
+// mayRegister is false if an instance would harm a server that stays. The preparation of the load then says so.
+func mayRegister(ctx context.Context, t *fixtures.Target) bool {
+	return t.Undo == nil || harm.Examine(ctx, fixtures.HTTPOptionsOf(t.All())).RiskOf(harm.EphemeralNaming, harm.PersistentNaming) == nil
+}

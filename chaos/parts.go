@@ -1,0 +1,128 @@
+package chaos
+
+import (
+	"context"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/internal/ways"
+	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// replacesNodes reports whether a scenario has an upgrade. Such a scenario can run on a production cluster, and an instance that
+// comes and goes can keep Nacos in the mode of 1.x. So it gets no trial writes, and needs its whole workload.
+func replacesNodes(s scenario.Scenario) bool { return scenario.Has(s.Steps, cluster.Upgrade) }
+
+// findWays returns the ways for the scenarios without an upgrade, false if the run has none of those.
+func (o Options) findWays(ctx context.Context, plan reports.Plan) (_ api.Ways, areNeeded bool) {
+	hasUpgrade := false
+	for _, s := range o.Scenarios {
+		if slices.ContainsFunc(plan.Timelines, func(t reports.PlannedTimeline) bool { return t.Area == s.Name }) {
+			hasUpgrade = hasUpgrade || replacesNodes(s)
+			areNeeded = areNeeded || !replacesNodes(s)
+		}
+	}
+
+	// With StartNew, the run can be in virtual time, from where it cannot reach Cluster.
+	usual := api.Ways{Form: api.ClientForm}
+	if !areNeeded || hasUpgrade || o.StartNew != nil || o.Cluster == nil {
+		return usual, areNeeded
+	}
+
+	nodes := o.Cluster.Nodes()
+	if harm.Examine(ctx, fixtures.HTTPOptionsOf(nodes)).RiskOf(harm.PersistentNaming, harm.EphemeralNaming) != nil {
+		return usual, true
+	}
+
+	server := fixtures.NewRemote(nodes[0], o.Unsupported...)
+	first := *nodes[0]
+	first.API = fixtures.HTTPAPI(server)
+
+	has := func(feature string) bool {
+		return feature != fixtures.HTTPv2 && server.Feature(feature) == fixtures.Answered
+	}
+	return ways.Find(ctx, &first, ways.Options{Instances: true, Has: has}), true
+}
+
+// partsOfBaseline returns the parts of the workload that the server of the baseline could do in a scenario.
+func (o Options) partsOfBaseline(scenario string) (parts []string) {
+	earlier := o.Earlier
+	if earlier == nil {
+		return nil
+	}
+
+	for _, c := range earlier.Checks {
+		hasRun := c.Verdict == reports.Pass || c.Verdict == reports.Fail || c.Code == invariant.PartMissing
+		if i, exists := invariantOf(c); exists && hasRun && c.Area == scenario {
+			parts = append(parts, i.Parts()...)
+		}
+	}
+
+	// Releases up to 0.8.0 did not list missing parts, but ran no scenario without these.
+	required := []string{fixtures.PersistentInstances, fixtures.FractionalWeights, fixtures.Configurations}
+	return slices.DeleteFunc(parts, func(part string) bool {
+		isMissing := slices.ContainsFunc(earlier.MissingParts, func(missing reports.MissingPart) bool { return missing.Part == part })
+		needsMissing := slices.ContainsFunc(earlier.MissingParts, func(missing reports.MissingPart) bool {
+			return slices.Contains(prerequisites[part], missing.Part)
+		})
+		return isMissing || needsMissing || (earlier.MissingParts == nil && !slices.Contains(required, part))
+	})
+}
+
+// prerequisites has the parts without which a run does not try a part.
+var prerequisites = map[string][]string{
+	fixtures.UncheckedInstances:   {fixtures.PersistentInstances},
+	fixtures.ServiceMetadata:      {fixtures.PersistentInstances},
+	fixtures.InstanceMetadata:     {fixtures.PersistentInstances},
+	fixtures.CompareAndSet:        {fixtures.Configurations},
+	fixtures.LargeConfigurations:  {fixtures.Configurations},
+	fixtures.BetaConfigurations:   {fixtures.Configurations},
+	fixtures.ConfigurationHistory: {fixtures.Configurations, fixtures.Namespaces},
+}
+
+// addMissingParts adds those of a scenario to a run, each part once.
+func addMissingParts(run *reports.Run, h *history.History) {
+	for _, missing := range h.MissingParts {
+		if !slices.ContainsFunc(run.MissingParts, func(known reports.MissingPart) bool { return known.Part == missing.Part }) {
+			run.MissingParts = append(run.MissingParts, reports.MissingPart{Part: missing.Part, Reason: missing.Reason, IsDeclared: missing.IsDeclared})
+		}
+	}
+}
+
+// missingPartsStatements name the missing parts beside the verdict.
+func missingPartsStatements(run *reports.Run) (all []reports.Statement) {
+	const topic = "missing-parts"
+
+	declared := reports.Statement{Topic: topic, Kind: reports.StatementSummary, Text: "Left out, because they are declared as unsupported:"}
+	undeclared := reports.Statement{
+		Topic: topic, Kind: reports.StatementWarning,
+		Text: "The server cannot do these parts of the workload, so the rest ran without them. " +
+			"If that is intended, declare them as unsupported in the file of --expectations.",
+	}
+
+	for _, missing := range run.MissingParts {
+		if missing.IsDeclared {
+			declared.Details = append(declared.Details, missing.Part)
+		} else {
+			undeclared.Details = append(undeclared.Details, missing.Part+": "+missing.Reason)
+		}
+	}
+
+	return slices.DeleteFunc([]reports.Statement{declared, undeclared}, func(s reports.Statement) bool { return len(s.Details) == 0 })
+}
+
+// Unsupported returns the entries of an expectations file for the parts of the workload that the server of a run cannot do.
+func Unsupported(run *reports.Run) (entries []fixtures.MissingFeature) {
+	for _, missing := range run.MissingParts {
+		if !missing.IsDeclared {
+			entries = append(entries, fixtures.MissingFeature{Feature: missing.Part, Reason: "observed: " + missing.Reason})
+		}
+	}
+	return entries
+}
