@@ -70,10 +70,10 @@ func TestASetHasOneVerdict(t *testing.T) {
 		"less CPU time":     {of("get-config/", func(c *call) { c.spend(150*time.Microsecond, 0) }), healthy, compare.Better, "get-config: CPU time"},
 		"slow only once":    {healthy, of("beat/", slowAtFirst), compare.Same, "not compared: authentication"},
 		"one burst of work": {healthy, of("beat/", burstAtFirst), compare.Same, "not compared: authentication"},
-		"new operation":     {of("get-config/", refuse), healthy, compare.Unresolved, "not compared: get-config/grpc, which the old server cannot do"},
-		"lost operation":    {healthy, of("get-config/", refuse), compare.Worse, "the new server cannot do get-config/grpc"},
+		"new operation":     {of("get-config/", refuse), healthy, compare.Unresolved, "not compared: get-config/http, which the old server cannot do"},
+		"lost operation":    {healthy, of("get-config/", refuse), compare.Worse, "the new server cannot do get-config/http"},
 		"slow, and a loss":  {healthy, slowAndIncomplete, compare.Worse, "beat: Latency"},
-		"first server dies": {dying, healthy, compare.Unresolved, "get-config: "},
+		"first server dies": {dying, healthy, compare.Unresolved, "beat: "},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

@@ -65,7 +65,7 @@ func (o Options) partsOfBaseline(scenario string) (parts []string) {
 	}
 
 	// Releases up to 0.8.0 did not list missing parts, but ran no scenario without these.
-	required := []string{fixtures.PersistentInstances, fixtures.FractionalWeights, fixtures.Configurations}
+	required := []string{fixtures.PersistentInstances, fixtures.FractionalWeights, fixtures.Configurations, fixtures.OuterWhitespace}
 	return slices.DeleteFunc(parts, func(part string) bool {
 		isMissing := slices.ContainsFunc(earlier.MissingParts, func(missing reports.MissingPart) bool { return missing.Part == part })
 		needsMissing := slices.ContainsFunc(earlier.MissingParts, func(missing reports.MissingPart) bool {
@@ -80,6 +80,7 @@ var prerequisites = map[string][]string{
 	fixtures.UncheckedInstances:   {fixtures.PersistentInstances},
 	fixtures.ServiceMetadata:      {fixtures.PersistentInstances},
 	fixtures.InstanceMetadata:     {fixtures.PersistentInstances},
+	fixtures.OuterWhitespace:      {fixtures.Configurations},
 	fixtures.CompareAndSet:        {fixtures.Configurations},
 	fixtures.LargeConfigurations:  {fixtures.Configurations},
 	fixtures.BetaConfigurations:   {fixtures.Configurations},

@@ -152,11 +152,12 @@ func (c replacing) Write(b []byte) (int, error) {
 	return c.Conn.Write(bytes.ReplaceAll(b, []byte(c.old), []byte(c.next)))
 }
 
-func TestAServerThatChangesAnInstanceLacksAPart(t *testing.T) {
+func TestAServerThatChangesDataLacksAPart(t *testing.T) {
 	t.Parallel()
 
 	for part, c := range map[string]struct{ old, next, reason string }{
 		fixtures.FractionalWeights:   {"weight=2.5", "weight=3.0", "node 0 lists an instance of weight 2.5 with weight 3"},
+		fixtures.OuterWhitespace:     {"%2B1%0D%0A&", "%2B1&ab=cd&", "node 0 serves a configuration without the white space at its ends"},
 		fixtures.PersistentInstances: {"ephemeral=false", "ignoredxx=false", "node 0 accepts a persistent instance, but lists it as ephemeral"},
 	} {
 		run := simulate(t, refusing("^$", notAcceptable, 0), allParts, func(o *chaos.Options) {

@@ -63,7 +63,7 @@ type History struct {
 type MissingPart struct {
 	// Part is a feature or a part of package fixtures.
 	Part string `json:"part"`
-	// Reason says what the server has done. It is empty for a declared part, which gets no request.
+	// Reason says what the server has done. It is empty for a declared part, which is not tried.
 	Reason     string `json:"reason,omitempty"`
 	IsDeclared bool   `json:"declared,omitempty"`
 	// IsLost is true if the server of the baseline could do the part.

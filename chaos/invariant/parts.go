@@ -28,6 +28,7 @@ var neededBy = map[string][]string{
 	fixtures.ServiceMetadata:      {"metadata"},
 	fixtures.InstanceMetadata:     {"metadata"},
 	fixtures.Configurations:       {"configurations", "listeners", "no-rollback"},
+	fixtures.OuterWhitespace:      {"unchanged"},
 	fixtures.CompareAndSet:        {"compare-and-set"},
 	fixtures.LargeConfigurations:  {"configurations"},
 	fixtures.BetaConfigurations:   {"configurations"},

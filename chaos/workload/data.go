@@ -17,6 +17,8 @@ import (
 type item struct {
 	history.Subject
 	key, value string
+	// trimmed is the value of a configuration without the white space at its ends.
+	trimmed string
 	// write is sent in order, remove in reverse order.
 	write, remove []variants
 	read          reader
@@ -84,7 +86,7 @@ func (w *Workload) persistentItem(name string, s api.Service) item {
 
 func configItem(s history.Subject, c config, content string) item {
 	return item{
-		Subject: s, key: c.id, value: contentValue(content),
+		Subject: s, key: c.id, value: contentValue(content), trimmed: contentValue(strings.TrimSpace(content)),
 		write: []variants{c.publish(content, nil)}, remove: []variants{c.remove()}, read: c.reader(),
 	}
 }

@@ -192,6 +192,17 @@ func (w *Workload) confirmPersistent(ctx context.Context, s api.Service) {
 	}
 }
 
+// valueOnThisServer returns the value that all nodes must show for an item, of which node 0 shows a value.
+func (w *Workload) valueOnThisServer(it item, shown string) string {
+	isTrimmed := shown != history.Absent && shown != it.value && shown == it.trimmed
+	if !isTrimmed || !w.MayLeaveOut || w.Nodes[0].IsRelease {
+		return it.value
+	}
+
+	w.leaveOut(history.MissingPart{Part: fixtures.OuterWhitespace, Reason: "node 0 serves a configuration without the white space at its ends"})
+	return it.trimmed
+}
+
 // weights returns the weight of a provider, and the weight that an operator gives it.
 func (w *Workload) weights() (usual, overridden float64) {
 	if w.lacks(fixtures.FractionalWeights) {

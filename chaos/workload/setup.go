@@ -163,6 +163,9 @@ func (w *Workload) store(ctx context.Context, it item) error {
 	for _, n := range w.nodes {
 		err := retry(func() (answer, string) {
 			found, a := it.read(ctx, n)
+			if n.index == 0 {
+				it.value = w.valueOnThisServer(it, found[it.key])
+			}
 			return a, it.problemIn(found, a)
 		})
 		if err != nil {
