@@ -30,7 +30,8 @@ func hasAuthentication(source fixtures.Source) bool {
 func excludeAuthentication(all []Suite) {
 	for _, suite := range all {
 		for i := range suite.Checks {
-			if rule := &suite.Checks[i].Rule; suite.Area == auth.Area && rule.Applies {
+			needsLogin := suite.Area == auth.Area || slices.ContainsFunc(suite.Checks[i].Scenarios, auth.HasScenario)
+			if rule := &suite.Checks[i].Rule; needsLogin && rule.Applies {
 				rule.Applies = false
 				rule.NotApplicableReason = noLogin.reason
 				rule.Obstacle = noLogin.obstacle

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/compat"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -32,8 +33,23 @@ func excludeBySettings(all []Suite, settings fixtures.Settings) error {
 			}
 		}
 	}
+	if settings.FunctionMode == "naming" {
+		excludeUsersOfConfigs(all, reasons)
+	}
+
 	exclude(all, reasons)
 	return err
+}
+
+// excludeUsersOfConfigs adds the checks of naming requirements that need configurations.
+func excludeUsersOfConfigs(all []Suite, reasons map[string]exclusion) {
+	for _, suite := range all {
+		for _, c := range suite.Checks {
+			if slices.ContainsFunc(c.Scenarios, compat.UsesConfigs) {
+				reasons[c.ID] = bySetting(fixtures.FunctionMode, "naming")
+			}
+		}
+	}
 }
 
 // excludingSetting returns why a requirement does not apply with these settings.

@@ -2,11 +2,8 @@ package client
 
 import (
 	"context"
-	"fmt"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/reports"
-	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -29,31 +26,9 @@ func (c *Configs) Listen(step string, known ...api.KnownConfig) {
 	c.Poll(step, api.LongPoll(hold, known...))
 }
 
-// Poll sends a long poll and returns at once. Its answer is recorded as a message of the server, because a response that takes long
-// would put the speed of the server in doubt.
+// Poll sends a long poll and returns at once; see Session.StartPoll.
 func (c *Configs) Poll(step string, r api.Request) {
-	s := c.session
-	s.yield()
-	now := time.Now()
-	s.rec.Record(reports.KindSend, c.name+"."+step, now, now, wire.StreamMessage{Type: r.Method + " " + r.Path, Body: r.Form.Encode()})
-	if s.rehearsal != nil {
-		s.rehearsal.require(r.Feature)
-		return
-	}
-	ctx, cancel := context.WithCancel(s.ctx)
-	polled := make(chan struct{})
-	c.polled = polled
-	s.Cleanup(func(context.Context) {
-		cancel()
-		<-polled
-	})
-	go func() {
-		defer close(polled)
-		if x := s.http.Do(ctx, s.withDefaults(r).HTTPRequest); ctx.Err() == nil {
-			answer := wire.StreamMessage{Type: fmt.Sprintf("HTTP %d", x.Status), Body: x.Body, End: x.Err}
-			s.rec.Record(reports.KindPush, c.name+"."+PollAnswer, x.Received, x.Received, answer)
-		}
-	}()
+	c.polled = c.session.StartPoll(c.name, step, r).ended
 }
 
 // AwaitChange runs cause, and then waits until the listener has been notified.

@@ -23,6 +23,10 @@ const (
 // error, which the scenario may have provoked, and that before the mere description of the examined answer.
 func Diagnose(f engine.Failure) (engine.Diagnosis, bool) {
 	d := newDiagnosis(f)
+	if m, knowsCause := f.Assertion.Matcher.(*faultMatcher); knowsCause {
+		return d.diagnoseFault(m.find(f.History)), true
+	}
+
 	found, isFound := d.diagnose()
 
 	// The checks can read instances in a list with another name, so that name must not hide what they have found.

@@ -105,11 +105,21 @@ requirements:
     description: The server must understand requests in the form in which each official client sends them.
     violation: A request in the form that an official client sends is not understood
     tier: core
-    expected: the instance is registered, renewed, listed and deregistered
-    variants: [java-v1, node-v1, python-v1, go-v1, java-grpc, go-grpc]
+    expected: the client can use the answers, and its instances and configurations behave as on Nacos
+    variants: [java-v1, node-v1, python-v1, go-v1, java-grpc, go-grpc,
+      java1-register, java1-stay-alive, java1-discover, java1-subscribe, java1-publish, java1-read-config, java1-listen, java1-log-in,
+      java2-register, java2-stay-alive, java2-discover, java2-subscribe, java2-publish, java2-read-config, java2-listen, java2-log-in,
+      go-register, go-stay-alive, go-discover, go-subscribe, go-publish, go-read-config, go-listen, go-log-in,
+      python-register, python-stay-alive, python-discover, python-subscribe, python-publish, python-read-config, python-listen, python-log-in,
+      node-register, node-stay-alive, node-discover, node-subscribe, node-publish, node-read-config, node-listen, node-log-in,
+      rust-register, rust-stay-alive, rust-discover, rust-subscribe, rust-publish, rust-read-config, rust-listen, rust-log-in,
+      csharp-register, csharp-stay-alive, csharp-discover, csharp-subscribe, csharp-publish, csharp-read-config, csharp-listen, csharp-log-in,
+      java3-publish, java3-read-config, java3-listen, java3-log-in]
     sources:
       - recorded from nacos-client 1.4.8, nacos-naming 2.6.0 and nacos-sdk-python 0.1.16
       - the source of nacos-sdk-go 1.1.6 and 2.3, and of nacos-client 2.5.1
+      - recorded from nacos-client 2.5.1 and 3.2.1, nacos-sdk-go 2.3.5, nacos-sdk-python 3.2.0, nacos 2.6.3 for Node and nacos-sdk 0.8.3 for Rust
+      - the source of these clients, and of nacos-sdk-csharp 1.3.10
     defects:
       - id: go-client-cannot-register
         versions: [1.4.4..1.4]

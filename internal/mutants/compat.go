@@ -15,7 +15,7 @@ func compatMutants() []Mutant {
 		const registration = `^POST \S*/ns/instance\?`
 		return rewriting(inRequest(registration, `serviceName=`, "unknown="), inRequest(`(?s)`+registration+`.*`+text, `unknown=`, "serviceName="))
 	}
-	return []Mutant{
+	return append(clientMutants(), []Mutant{
 		mutant("compat.content-type-needed", "A registration without a Content-Type is rejected.", demanding(`Content-Type:`)).
 			mustFail("wrong-status", "content-type-optional.{v1,v2,v3}").
 			mayFail("naming.compat.official-clients", "naming.compat.other-clients"),
@@ -43,11 +43,12 @@ func compatMutants() []Mutant {
 		mutant("compat.empty-parameters-rejected", "A request over HTTP with an empty cluster is rejected.", rejecting(`clusterName=&`)).
 			mustFail("wrong-status", "official-clients.go-v1 other-clients.{use-nacos-v1,empty-v1,empty-v2,empty-v3}"),
 		mutant("compat.extra-parameters-rejected", "A request with the parameter app is rejected.", rejecting(`app=unknown`)).
-			mustFail("wrong-status", "official-clients.java-v1"),
+			mustFail("wrong-status", "official-clients.java-v1").
+			mayFail(tasksOf("java1", namingTasks+" log-in")),
 		mutant("compat.capitals-rejected", "A request with the value True is rejected.", rejecting(`=True`)).
 			mustFail("wrong-status", "official-clients.python-v1"),
 		mutant("compat.encoded-spaces-rejected", "A request with %20 for a space is rejected.", rejecting(`b%20c`)).
-			mustFail("wrong-status", "official-clients.node-v1"),
+			mustFail("wrong-status", "official-clients.node-v1", tasksOf("node", "register stay-alive")),
 		mutant("compat.registration-type-unknown", "The type of registrations over gRPC is unknown.", rejecting(`"registerInstance"`)).
 			mustFail("wrong-type", "naming.lifecycle.registration-answer.grpc").
 			mayFail("naming.lifecycle"),
@@ -56,6 +57,7 @@ func compatMutants() []Mutant {
 			mayFail("naming.lifecycle"),
 		mutant("compat.computed-properties-rejected", "A registration over gRPC with the intervals of its instance is rejected.",
 			rejecting(`"a":"b c"},"instanceHeartBeatInterval"`)).
-			mustFail("wrong-code", "official-clients.{java-grpc,go-grpc}"),
-	}
+			mustFail("wrong-code", "official-clients.{java-grpc,go-grpc}").
+			mayFail(tasksOf("java2 go", "register stay-alive")),
+	}...)
 }

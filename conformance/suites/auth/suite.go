@@ -31,6 +31,7 @@ func Suite() engine.Suite[*fixtures.Target] {
 	scenarios := slices.Concat(
 		suites.Over(api.Versions(), credentials), suites.Over(api.Versions(), permissions), suites.Over(withLogin, login),
 		suites.Over(withLogin, simultaneousLogins), suites.Over(withLogin, cloning), suites.Over(withLogin, tokenLife),
+		suites.Over([]*api.Version{api.V1, api.GRPC}, clientLogins),
 		[]scenario{tokenExpiry(), accounts(), blankPassword(), administratorRole()},
 	)
 	suite := suites.WritingConfigs(suites.NewSuite(Area, scenarios), "auth.credentials.", "auth.permissions.", "auth.clone.")

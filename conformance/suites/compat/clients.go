@@ -12,8 +12,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/official"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
-	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -68,10 +68,9 @@ func (f form) sender(s *client.Session, i api.Instance) func(step, request strin
 	}
 	_ = s.UndoAtEnd("deregister an instance of a test", s.API.Deregister(i)) // the server removes an instance that does not beat
 	return func(step, request string) api.Answer {
-		method, rest, _ := strings.Cut(request, " ")
-		target, body, _ := strings.Cut(rest, " ")
-		r := wire.HTTPRequest{Method: method, Path: target, Body: body, Header: f.headers}
-		return s.WithoutDefaults().Send(step, api.Request{HTTPRequest: r, Feature: s.API.Client})
+		r := official.OverHTTP(request, f.headers)
+		r.Feature = s.API.Client
+		return s.WithoutDefaults().Send(step, r)
 	}
 }
 

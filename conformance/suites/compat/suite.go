@@ -17,5 +17,6 @@ var check = suites.NewCheck
 // Suite returns the suite of the area.
 func Suite() engine.Suite[*fixtures.Target] {
 	old := []scenario{operations(), closedOperations("admin"), closedOperations("console")}
-	return suites.NewSuite("compat", slices.Concat(old, clients(), []scenario{bareRequests(), groupParameter()}, unusualValues()))
+	suite := suites.NewSuite("compat", slices.Concat(old, clients(), officialClients(), []scenario{bareRequests(), groupParameter()}, unusualValues()))
+	return suites.WritingConfigs(suite, readingPrefix, listeningPrefix)
 }

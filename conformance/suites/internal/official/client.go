@@ -1,0 +1,116 @@
+// Package official describes the official clients: the requests that each sends, and what it reads of the answers.
+package official
+
+import "github.com/nacos-tck/nacos-tck/wire/api"
+
+// Client is an official client with its default settings.
+type Client struct {
+	// ID begins the variants of its checks. Reports find the row of a check by it.
+	ID string
+	// Name is its name and version for people.
+	Name string
+	// API is api.V1 or api.GRPC.
+	API *api.Version
+
+	Naming, Config Module
+	Requests
+
+	// SeesEmptyLists is false for a client that keeps its last list when no instance is left.
+	SeesEmptyLists bool
+	// AfterNotification is what the client does when it is notified over gRPC that a configuration has changed.
+	AfterNotification Reaction
+	// Tenant is the name by which it asks for configurations of the default namespace.
+	Tenant string
+
+	connecting
+	reading
+}
+
+// Module is the part of a client for naming or for configurations.
+type Module struct {
+	// SetUp is the JSON of the ConnectionSetupRequest.
+	SetUp string
+	// Headers are sent with each request. Over gRPC they are in the metadata of the payload.
+	Headers map[string]string
+}
+
+// Requests are written as the client sends them. A request over HTTP is its method, a space and its target below the context path, and
+// after another space its body. A request over gRPC is the payload type, a space and the JSON. Values replace the names in braces.
+// Every instance has the metadata a="b c".
+type Requests struct {
+	ServerCheck, HealthCheck string
+
+	Register, Deregister string
+	// LightBeat replaces Beat if the server allows that. A client that has it also registers again if the server asks for that.
+	Beat, LightBeat string
+	// Discover is what the client sends when an application asks for instances. Over HTTP, it repeats Subscribe to find changes.
+	Discover, Subscribe string
+	// Refresh is the query that some clients send beside their subscription over gRPC; see RefreshInterval.
+	Refresh string
+
+	Publish, Read, Listen string
+
+	// Logins are tried in their order, until the server has the route. A client without them sends its password with each request.
+	Logins       []string
+	LoginHeaders map[string]string
+	// Credentials are the parameters that the client adds to its requests over HTTP.
+	Credentials string
+}
+
+// Reaction is what a client does after a notification.
+type Reaction int
+
+const (
+	ListenAgain   Reaction = iota // it reads the configuration only if the answer names it
+	ListenAndRead                 // it reads the configuration whatever the answer names
+	ReadOnly                      // it does not listen again
+)
+
+// connecting has the differences between the handshakes of clients.
+type connecting struct {
+	// checksLast is true for a client that sends the server check after the set-up.
+	checksLast bool
+	// awaitsAck is true for a client that gives up if the server announces an acknowledgement of the set-up, and sends none.
+	awaitsAck bool
+}
+
+// reading is what a client needs in answers and messages.
+type reading struct {
+	decoder
+
+	// discoveredBy and notifiedBy are the names by which the client finds its service in a list.
+	discoveredBy, notifiedBy nameForm
+	// subscribedClusters is the value of clusters in its subscription, which lists must repeat unless it ignoresClusters.
+	subscribedClusters string
+	ignoresClusters    bool
+	// order says which lists it drops for their lastRefTime.
+	order listOrder
+	// assumesUsable is true if an instance without healthy, enabled or weight is healthy, enabled and has the weight 1.
+	assumesUsable bool
+
+	// readsSuccess is true if it takes `success: false` for a refusal, except in the answers to a server check and a subscription.
+	readsSuccess bool
+	// checksAllTypes is true if it also checks the payload type of answers from which it takes no data.
+	checksAllTypes bool
+	// ignoresTenant is true if it finds a changed configuration by data id and group alone.
+	ignoresTenant bool
+}
+
+// nameForm is the way in which a list must name its service.
+type nameForm int
+
+const (
+	anyName     nameForm = iota
+	groupInName          // name is group@@service
+	groupApart           // name is the service, and groupName the group
+	eitherForm
+)
+
+// listOrder says how lastRefTime must change from one list to the next.
+type listOrder int
+
+const (
+	anyOrder listOrder = iota
+	notDecreasing
+	increasing
+)
