@@ -32,6 +32,7 @@ func Assemble(log *Log) *Run {
 	run.Summary = summarize(run.Checks, h.Preparation+lasted(log))
 	run.Summary.Outcomes = run.total().outcomes()
 	run.Findings = run.findings()
+	run.Clients = run.clientResults()
 	for _, late := range log.Lateness {
 		run.WorstLateness = max(run.WorstLateness, seconds(late.Worst))
 	}

@@ -11,6 +11,7 @@ import (
 // gate prints a run with a baseline that has not passed: the verdict, the list, and little else.
 func (c *console) gate() {
 	c.verdict()
+	c.clients()
 	c.counts()
 	c.line("")
 	c.changes()

@@ -11,7 +11,7 @@ import (
 func gateMarkdown(run *Run) string {
 	parts, harmless := partsOf(run.changes())
 
-	start := "### " + run.gateVerdict() + "\n\n" + paragraphs(run.doubts())
+	start := "### " + run.gateVerdict() + "\n\n" + clientsMarkdown(run) + paragraphs(run.doubts())
 
 	var titles []string
 	for _, e := range harmless {

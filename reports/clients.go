@@ -23,9 +23,9 @@ const anyTransport = "transport:http"
 const topicClients = "clients"
 
 // clientStatements says how many of the requirements that each kind of client depends on are met. A run of some areas or labels has
-// no such statement, because its numbers would look like those of the whole.
+// no such statement, because its numbers would look like those of the whole. Run.Clients replaces it, except in logs of earlier releases.
 func clientStatements(r *Run) []Statement {
-	if !r.Kind.info().ratesClients || r.Stop != nil || len(r.Selection.Select) > 0 || r.Selection.Labels != "" {
+	if !r.Kind.info().ratesClients || len(r.Clients) > 0 || r.Stop != nil || len(r.Selection.Select) > 0 || r.Selection.Labels != "" {
 		return nil
 	}
 	var parts []string

@@ -142,6 +142,7 @@ func (c *console) heading() {
 
 func (c *console) conclusion() {
 	c.verdict()
+	c.clients()
 	c.statements(c.run.statements(StatementSummary))
 	c.counts()
 	c.statements(c.run.statements(StatementWarning))

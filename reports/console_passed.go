@@ -16,6 +16,7 @@ func (c *console) isShort(problems []Problem) bool {
 // passed prints that screen. It keeps all warnings, and all that the run has left on the server.
 func (c *console) passed() {
 	c.verdict()
+	c.clients()
 	c.statements(c.run.statements(StatementSummary))
 	c.counts()
 	for _, s := range c.run.statements(StatementWarning) {

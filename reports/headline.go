@@ -26,6 +26,8 @@ func (c CheckResult) Headline() string {
 	switch {
 	case c.Code == CaseDiffers && d.Step != "" && !d.Kind.IsCause():
 		return d.Step
+	case c.isOfClient() && c.Deviation != nil:
+		return d.sentence()
 	case d.Kind == Refused && d.Blocks:
 		return d.sentence() + inCheck
 	case d.Kind.IsCause() && d.Kind != Refused: // the refusal of the step that a check is about is its violation

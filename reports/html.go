@@ -37,6 +37,8 @@ type reportPage struct {
 	Counts, LeftOut, AreaName string
 	Doubts, KnownDefects      []string
 	Summaries, Warnings       []Statement
+	// ClientTable is nil unless the run has tested official clients.
+	ClientTable *clientTable
 	// Cover is nil unless the run is an upgrade.
 	Cover *cover
 	// Runbook is nil unless the run is a rehearsal.
@@ -75,7 +77,7 @@ func WriteHTML(w io.Writer, run *Run) error {
 			KnownDefects: run.knownDefects(), Summaries: run.statements(StatementSummary), Warnings: run.statements(StatementWarning),
 			Worst: problems[:worst], More: problems[worst:], Tallies: run.tallies(), Total: run.total(),
 			Overviews: run.overviews(), Areas: run.sections(), Occurring: run.occurring(), Facts: run.facts(), Runbook: run.runbook(),
-			Cover: run.cover(problems), Changes: changes, Harmless: harmless,
+			Cover: run.cover(problems), Changes: changes, Harmless: harmless, ClientTable: run.clientTable(),
 		},
 	}.Write(w)
 }

@@ -22,6 +22,7 @@ func WriteMarkdown(w io.Writer, run *Run) error {
 	var b strings.Builder
 	problems := run.Problems()
 	fmt.Fprintf(&b, "### %s: %s\n\n", run.title(plaintext.Code), run.Conclusion())
+	b.WriteString(clientsMarkdown(run))
 	b.WriteString(statementsMarkdown(run.statements(StatementSummary)))
 	fmt.Fprintf(&b, "%s, on release line %s.\n\n", run.counts(), plaintext.Code(run.Line))
 	b.WriteString(paragraphs(run.doubts()))

@@ -34,7 +34,7 @@ func (d Deviation) cause() cause {
 // Fewer requirements keep their own, more exact headlines.
 func (c CheckResult) leastSharing() int {
 	switch k := c.Deviation.Kind; {
-	case k.IsCause():
+	case k.IsCause(), c.isOfClient(): // one requirement has all clients, so its headline says little
 		return 1
 	case k == WrongError: // says little about any of the requirements
 		return 2
@@ -52,11 +52,15 @@ func causes(checks []CheckResult) []cause {
 			addRequirement(concerned, c.Deviation.cause(), c)
 		}
 	}
+	neededByClients := routesOfClients(checks)
+
 	all := make([]cause, len(checks))
 	for i, c := range checks {
 		switch {
 		case c.Code == Changed:
 			all[i] = cause{verdict: Fail, text: c.firstFailing().Cause}
+		case c.deviates() && c.Deviation.Kind == MissingRoute && neededByClients[c.Deviation.Route]: // a long list would hide them
+			all[i] = cause{kind: MissingRoute, text: "of clients"}
 		case c.deviates() && len(concerned[c.Deviation.cause()]) >= c.leastSharing():
 			all[i] = c.Deviation.cause()
 		case c.Verdict == Fail:
@@ -69,7 +73,8 @@ func causes(checks []CheckResult) []cause {
 }
 
 // Problems groups the checks with unexpected results. Failures come before results that are outdated or inconclusive. Then the
-// problem comes first whose repair would gain the most checks, and of two equal ones that with the more important requirement.
+// problem comes first that breaks the most official clients, and the most of their tasks. After that, the problem comes first whose
+// repair would gain the most checks, and of two equal problems the one with the more important requirement.
 func (r *Run) Problems() []Problem {
 	checks := slices.DeleteFunc(slices.Clone(r.Checks), func(c CheckResult) bool { return c.Expectation.Status == Expected })
 	index := map[cause]int{}
@@ -84,13 +89,14 @@ func (r *Run) Problems() []Problem {
 	importance := r.importance()
 	for i, p := range problems {
 		slices.SortStableFunc(p.Checks, func(a, b CheckResult) int {
-			return cmp.Or(falseFirst(a.Blocked, b.Blocked), cmp.Compare(importance(a), importance(b)))
+			return cmp.Or(falseFirst(a.Blocked, b.Blocked), cmp.Compare(importance(a), importance(b)), falseFirst(!a.isOfClient(), !b.isOfClient()))
 		})
 		problems[i].Title = p.title()
 	}
 	slices.SortStableFunc(problems, func(a, b Problem) int {
 		return cmp.Or(
 			falseFirst(!failed(a.Checks[0].Verdict), !failed(b.Checks[0].Verdict)),
+			compareHarm(b, a),
 			cmp.Compare(len(b.Checks), len(a.Checks)),
 			cmp.Compare(importance(a.Checks[0]), importance(b.Checks[0])))
 	})

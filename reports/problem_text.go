@@ -38,7 +38,7 @@ func (p Problem) title() string {
 		return first.title()
 	case first.Deviation.Kind == MissingRoute:
 		return "The server lacks " + listOr(p.routes(), "routes")
-	case isShared:
+	case isShared, first.isOfClient():
 		common := *first.Deviation
 		common.Subject = p.subject()
 		return common.sentence()

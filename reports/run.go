@@ -47,6 +47,8 @@ type Run struct {
 	// Statements are what readers must know besides the verdicts.
 	Statements []Statement `json:"statements,omitempty"`
 	Summary    Summary     `json:"summary"`
+	// Clients say which official clients can use the server. They are absent if the run has tested none, and from older reports.
+	Clients []ClientResult `json:"clients,omitempty"`
 	// Findings group the checks with unexpected results by their cause. Older reports lack them.
 	Findings  []Finding        `json:"findings,omitempty"`
 	Checks    []CheckResult    `json:"checks"`
@@ -114,7 +116,7 @@ type Outcomes struct {
 	NotEvaluated int `json:"notEvaluated"`
 }
 
-// Finding is one thing to repair. Those that concern the most checks come first, or with a baseline the worst.
+// Finding is one thing to repair. Those that break the most clients, and then those with the most checks, come first, or with a baseline the worst.
 type Finding struct {
 	Title string `json:"title"`
 	// Items are what the title sums up: routes, or the violations of several requirements.

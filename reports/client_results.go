@@ -1,0 +1,201 @@
+package reports
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// ClientResult says what an official client can do on the server.
+type ClientResult struct {
+	// ID is java1, java2, go, python, node, rust or csharp.
+	ID   string `json:"id"`
+	Name string `json:"name"`
+	// Tasks has all tasks, in the same order for each client.
+	Tasks []TaskResult `json:"tasks"`
+}
+
+// TaskResult says whether a client can do one thing.
+type TaskResult struct {
+	// Task is register, stay-alive, discover, subscribe, read-config, listen or log-in.
+	Task  string    `json:"task"`
+	State TaskState `json:"state"`
+	// Check is the id of the check that has decided the state.
+	Check string `json:"check,omitempty"`
+	// Finding is the number of the finding that breaks the task, counted from 1. It is absent if the failure was expected.
+	Finding int `json:"finding,omitempty"`
+	// Reason says what breaks the task, or why it was not tested.
+	Reason string `json:"reason,omitempty"`
+}
+
+// TaskState is works, broken or not-tested.
+type TaskState string
+
+const (
+	TaskWorks     TaskState = "works"
+	TaskBroken    TaskState = "broken" // also if the failure is known, or the server is declared to lack the transport
+	TaskNotTested TaskState = "not-tested"
+)
+
+// officialClients is the requirement with the checks of clients. Their variants are a client and a task, as in go-stay-alive.
+const officialClients = "naming.compat.official-clients"
+
+type clientRow struct {
+	id, name string
+	// later is a later version of the client that has checks of its own for some tasks.
+	later string
+}
+
+var clientRows = []clientRow{
+	{id: "java1", name: "Java 1.x"},
+	{id: "java2", name: "Java 2.x and later", later: "java3"},
+	{id: "go", name: "Go"},
+	{id: "python", name: "Python"},
+	{id: "node", name: "Node"},
+	{id: "rust", name: "Rust"},
+	{id: "csharp", name: "C#"},
+}
+
+type clientTask struct{ id, title string }
+
+var clientTasks = []clientTask{
+	{"register", "register"},
+	{"stay-alive", "stay alive"},
+	{"discover", "discover"},
+	{"subscribe", "subscribe"},
+	{"read-config", "read a config"},
+	{"listen", "listen"},
+	{"log-in", "log in"},
+}
+
+// publishTask has checks, but no column: most applications only read configurations.
+const publishTask = "publish"
+
+// taskOfClient is a cell of the table of clients. The zero value belongs to all other checks.
+type taskOfClient struct{ client, task string }
+
+func (c CheckResult) cell() taskOfClient {
+	if c.Requirement != officialClients {
+		return taskOfClient{}
+	}
+
+	client, task, _ := strings.Cut(strings.TrimPrefix(c.ID, officialClients+"."), "-")
+	row := slices.IndexFunc(clientRows, func(r clientRow) bool { return r.id == client || r.later == client })
+	isTask := task == publishTask || slices.ContainsFunc(clientTasks, func(t clientTask) bool { return t.id == task })
+	if row < 0 || !isTask {
+		return taskOfClient{}
+	}
+	return taskOfClient{client: clientRows[row].id, task: task}
+}
+
+func (c CheckResult) isOfClient() bool { return c.cell() != taskOfClient{} }
+
+// taskState ignores the expectations: a known failure still keeps the client from working.
+func (c CheckResult) taskState() TaskState {
+	switch {
+	case c.Verdict == Pass:
+		return TaskWorks
+	case c.Expectation.Excuse == ExcuseCleared: // the repetitions did not agree
+		return TaskNotTested
+	case c.Verdict == Fail, c.Verdict == Undeclared, c.Verdict == Unsupported:
+		return TaskBroken
+	}
+	return TaskNotTested
+}
+
+// clientResults returns nil if no task was decided. It needs Run.Findings.
+func (r *Run) clientResults() []ClientResult {
+	if !r.Kind.info().ratesClients {
+		return nil
+	}
+
+	checks := map[taskOfClient][]CheckResult{}
+	for _, c := range r.Checks {
+		if c.isOfClient() {
+			checks[c.cell()] = append(checks[c.cell()], c)
+		}
+	}
+
+	var results []ClientResult
+	for _, row := range clientRows {
+		result := ClientResult{ID: row.id, Name: row.name}
+		for _, task := range clientTasks {
+			result.Tasks = append(result.Tasks, r.taskResult(task.id, checks[taskOfClient{row.id, task.id}]))
+		}
+		results = append(results, result)
+	}
+
+	if !slices.ContainsFunc(results, ClientResult.isTested) {
+		return nil
+	}
+	return results
+}
+
+func (c ClientResult) isTested() bool { return slices.ContainsFunc(c.Tasks, TaskResult.isTested) }
+
+func (t TaskResult) isTested() bool { return t.State != TaskNotTested }
+
+// taskResult returns the worst result of the checks of a task. Of two failures, that with a finding says more.
+func (r *Run) taskResult(task string, checks []CheckResult) TaskResult {
+	if len(checks) == 0 {
+		return TaskResult{Task: task, State: TaskNotTested, Reason: "the run has no check for it"}
+	}
+
+	rank := func(c CheckResult) int {
+		return slices.Index([]TaskState{TaskBroken, TaskNotTested, TaskWorks}, c.taskState())
+	}
+	worst := slices.MinFunc(checks, func(a, b CheckResult) int {
+		return cmp.Or(cmp.Compare(rank(a), rank(b)), falseFirst(a.Expectation.Status == Expected, b.Expectation.Status == Expected))
+	})
+
+	result := TaskResult{Task: task, State: worst.taskState(), Check: worst.ID}
+	switch result.State {
+	case TaskNotTested:
+		result.Reason = worst.found()
+	case TaskBroken:
+		result.Finding, result.Reason = r.findingOf(worst)
+	}
+	return result
+}
+
+// findingOf returns the number and the title of the finding with a failed check. Without a finding, it returns 0 and what is wrong.
+func (r *Run) findingOf(c CheckResult) (number int, title string) {
+	if c.Expectation.Status == Unexpected {
+		for i, f := range r.Findings {
+			if slices.Contains(f.Checks, c.ID) || slices.Contains(f.Blocks, c.ID) {
+				return i + 1, f.Title
+			}
+		}
+	}
+	return 0, capitalize(c.title())
+}
+
+// brokenCells returns the tasks of clients that a problem breaks.
+func (p Problem) brokenCells() (clients, cells int) {
+	byClient, all := map[string]bool{}, map[taskOfClient]bool{}
+	for _, c := range p.Checks {
+		if c.isOfClient() && c.taskState() == TaskBroken {
+			byClient[c.cell().client] = true
+			all[c.cell()] = true
+		}
+	}
+	return len(byClient), len(all)
+}
+
+// compareHarm compares problems by the clients that they break, and then by the tasks.
+func compareHarm(a, b Problem) int {
+	clientsOfA, cellsOfA := a.brokenCells()
+	clientsOfB, cellsOfB := b.brokenCells()
+	return cmp.Or(cmp.Compare(clientsOfA, clientsOfB), cmp.Compare(cellsOfA, cellsOfB))
+}
+
+// routesOfClients returns the missing routes that break a client.
+func routesOfClients(checks []CheckResult) map[string]bool {
+	routes := map[string]bool{}
+	for _, c := range checks {
+		if c.isOfClient() && c.deviates() && c.Deviation.Kind == MissingRoute {
+			routes[c.Deviation.Route] = true
+		}
+	}
+	return routes
+}

@@ -1,0 +1,184 @@
+package reports
+
+import (
+	"bytes"
+	"encoding/json"
+	"io"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// clientLog returns the log of a run in which each task of each client has passed, apart from the results that the map has by variant.
+func clientLog(results map[string]Result) *Log {
+	log := &Log{Header: Header{Line: "2.5"}, End: &End{}}
+	add := func(requirement, variant string, r Result) {
+		r.Check = requirement + "." + variant
+		log.Plan.Checks = append(log.Plan.Checks, PlannedCheck{ID: r.Check, Requirement: requirement, Area: "compat", Level: Must, Applies: true})
+		log.Results = append(log.Results, r)
+	}
+
+	for _, row := range clientRows {
+		for _, task := range clientTasks {
+			r := Result{Verdict: Pass}
+			for _, key := range []string{row.id + "-*", "*-" + task.id, row.id + "-" + task.id} {
+				if other, differs := results[key]; differs {
+					r = other
+				}
+			}
+			add(officialClients, row.id+"-"+task.id, r)
+		}
+	}
+
+	for _, key := range sortedKeys(results) {
+		switch {
+		case strings.HasPrefix(key, "java3-"):
+			add(officialClients, key, results[key])
+		case strings.HasPrefix(key, "other"):
+			add("naming.other", key, results[key])
+		}
+	}
+	return log
+}
+
+func failingWith(text string) Result {
+	return Result{Verdict: Fail, Code: "wrong-body", Reason: text, Deviation: &Deviation{Kind: WrongContent, Text: text}}
+}
+
+func lackingRoute(route string) Result {
+	return Result{Verdict: Fail, Code: "wrong-code", Deviation: &Deviation{Kind: MissingRoute, Route: route}}
+}
+
+func written(t *testing.T, run *Run, write func(io.Writer, *Run) error) string {
+	t.Helper()
+
+	var out bytes.Buffer
+	if err := write(&out, run); err != nil {
+		t.Fatal(err)
+	}
+	return out.String()
+}
+
+func plainConsole(w io.Writer, run *Run) error { return WriteConsole(w, run, ConsoleOptions{}) }
+
+func TestTableOfClients(t *testing.T) {
+	unselected := Result{Verdict: NotRun, Code: notSelected}
+	for _, c := range []struct {
+		name    string
+		results map[string]Result
+		known   string
+		// want are lines of the console, with single spaces.
+		want []string
+	}{
+		{name: "all work", want: []string{"Clients that work: Java 1.x, Java 2.x and later, Go, Python, Node, Rust, C#."}},
+		{
+			name: "a line without v1, and no login",
+			results: map[string]Result{
+				"java1-*": {Verdict: Inapplicable}, "node-*": {Verdict: Inapplicable}, "*-log-in": {Verdict: Inapplicable},
+			},
+			want: []string{"Clients that work: Java 2.x and later, Go, Python, Rust, C#. Not tested: Java 1.x, Node, log in."},
+		},
+		{
+			name:    "an undecided task does not work",
+			results: map[string]Result{"go-listen": {Verdict: Inconclusive}, "go-discover": {Verdict: Untestable}, "rust-*": unselected},
+			want:    []string{"Go works works not tested works works not tested works", "Not tested: Rust."},
+		},
+		{
+			name:    "a later version breaks its row",
+			results: map[string]Result{"java3-listen": failingWith("No event")},
+			want:    []string{"Java 2.x and later works works works works works finding 1 works", "1 FAIL MUST No event"},
+		},
+		{
+			name:    "a known failure still breaks the client",
+			results: map[string]Result{"go-listen": failingWith("No event")},
+			known:   officialClients + ".go-listen",
+			want:    []string{"PASSED", "Go works works works works works known 1 works", "Known 1: No event."},
+		},
+		{
+			name:    "a transport is missing",
+			results: map[string]Result{"go-*": {Verdict: Undeclared, Reason: "grpc is not available; if this is intended, declare it"}},
+			want:    []string{"Go" + strings.Repeat(" finding 1", 7)},
+		},
+		{
+			name:    "a transport is declared as unsupported",
+			results: map[string]Result{"go-*": {Verdict: Unsupported, Reason: "the target declares that it lacks grpc"}},
+			want:    []string{"Go" + strings.Repeat(" known 1", 7), "Known 1: The target declares that it lacks grpc."},
+		},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			log := clientLog(c.results)
+			if c.known != "" {
+				log.Expectations = []Expectation{{Check: c.known, Reason: "planned"}}
+			}
+
+			text := written(t, Assemble(log), plainConsole)
+
+			var lines []string
+			for line := range strings.Lines(text) {
+				lines = append(lines, strings.Join(strings.Fields(line), " "))
+			}
+			for _, want := range c.want {
+				if !slices.Contains(lines, want) {
+					t.Errorf("expected the line %q, found:\n%s", want, text)
+				}
+			}
+		})
+	}
+}
+
+func TestRunWithoutTestedClientsHasNoTable(t *testing.T) {
+	results := map[string]Result{"other": {Verdict: Pass}}
+	for _, row := range clientRows {
+		results[row.id+"-*"] = Result{Verdict: NotRun, Code: notSelected}
+	}
+
+	run := Assemble(clientLog(results))
+	if text := written(t, run, plainConsole); run.Clients != nil || strings.Contains(text, "Java") {
+		t.Errorf("expected no clients, found %+v in:\n%s", run.Clients, text)
+	}
+}
+
+func TestFindingsAreOrderedByBrokenClients(t *testing.T) {
+	run := Assemble(clientLog(map[string]Result{
+		"other1": lackingRoute("GET /a"), "other2": lackingRoute("GET /a"), "other3": lackingRoute("GET /b"),
+		"other4": lackingRoute("GET /b"), "other5": lackingRoute("GET /b"), "other6": lackingRoute("ConfigQueryRequest"),
+		"rust-read-config": lackingRoute("ConfigQueryRequest"),
+		"go-register":      failingWith("Three tasks"), "go-discover": failingWith("Three tasks"), "go-listen": failingWith("Three tasks"),
+		"node-listen": failingWith("Two clients"), "java1-listen": failingWith("Two clients"),
+	}))
+
+	var titles []string
+	for _, f := range run.Findings {
+		titles = append(titles, f.Title)
+	}
+
+	want := []string{"Two clients", "Three tasks", "The server lacks ConfigQueryRequest", "The server lacks GET /b and GET /a"}
+	if !slices.Equal(titles, want) {
+		t.Errorf("expected %q, found %q", want, titles)
+	}
+}
+
+func TestEveryReportHasTheTableOfClients(t *testing.T) {
+	log := clientLog(map[string]Result{"go-listen": failingWith("No <b>event</b>"), "node-listen": failingWith("Known <b>event</b>")})
+	log.Expectations = []Expectation{{Check: officialClients + ".node-listen", Reason: "planned"}}
+
+	var stored Run
+	if err := json.Unmarshal([]byte(written(t, Assemble(log), WriteJSON)), &stored); err != nil {
+		t.Fatal(err)
+	}
+
+	want := TaskResult{Task: "listen", State: TaskBroken, Check: officialClients + ".go-listen", Finding: 1, Reason: "No <b>event</b>"}
+	if found := stored.Clients[2].task("listen"); found != want {
+		t.Errorf("expected %+v, found %+v", want, found)
+	}
+
+	summary := written(t, &stored, WriteMarkdown)
+	if !strings.Contains(summary, "| works | **finding 1** | works |") || !strings.Contains(summary, "Known 1: Known `<b>event</b>`.") {
+		t.Errorf("expected the table in the summary, found:\n%s", summary)
+	}
+
+	page := written(t, &stored, WriteHTML)
+	if !strings.Contains(page, `.go-listen">finding 1</a>`) || strings.Contains(page, "<b>event") {
+		t.Errorf("expected the table with escaped texts in the page, found:\n%s", page)
+	}
+}

@@ -1,0 +1,206 @@
+package reports
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+)
+
+// clientTable is Run.Clients as the console, the summary and the page show it.
+type clientTable struct {
+	// Sentence replaces the table if AllWork.
+	AllWork  bool
+	Sentence string
+
+	Columns []string
+	// Rows leaves out the clients of which nothing was tested.
+	Rows []clientLine
+	// Notes name these clients, and explain the failures that have no finding.
+	Notes []string
+}
+
+type clientLine struct {
+	Name  string
+	Cells []clientCell
+}
+
+type clientCell struct {
+	Text  string
+	State TaskState
+	// Check and Reason are empty for a task that works.
+	Check, Reason string
+}
+
+// clientTable returns nil for a run that has tested no client.
+func (r *Run) clientTable() *clientTable {
+	if !slices.ContainsFunc(r.Clients, ClientResult.isTested) {
+		return nil
+	}
+
+	t := &clientTable{}
+	for _, task := range clientTasks {
+		t.Columns = append(t.Columns, task.title)
+	}
+
+	var untested, expected []string
+	for _, c := range r.Clients {
+		if !c.isTested() {
+			untested = append(untested, c.Name)
+			continue
+		}
+
+		line := clientLine{Name: c.Name}
+		for _, task := range clientTasks {
+			line.Cells = append(line.Cells, cellOf(c.task(task.id), &expected))
+		}
+		t.Rows = append(t.Rows, line)
+	}
+
+	for i, reason := range expected {
+		t.Notes = append(t.Notes, fmt.Sprintf("Known %d: %s.", i+1, reason))
+	}
+	if len(untested) > 0 {
+		t.Notes = append(t.Notes, notTested(untested))
+	}
+
+	t.summarize(untested)
+	return t
+}
+
+// task also works for a report of a release with other tasks.
+func (c ClientResult) task(id string) TaskResult {
+	at := slices.IndexFunc(c.Tasks, func(t TaskResult) bool { return t.Task == id })
+	if at < 0 {
+		return TaskResult{Task: id, State: TaskNotTested}
+	}
+	return c.Tasks[at]
+}
+
+// cellOf adds the reason of a failure without a finding to the list.
+func cellOf(t TaskResult, expected *[]string) clientCell {
+	switch {
+	case t.State == TaskWorks:
+		return clientCell{Text: "works", State: TaskWorks}
+	case t.State != TaskBroken:
+		return clientCell{Text: "not tested", State: TaskNotTested, Reason: t.Reason}
+	}
+
+	cell := clientCell{Text: fmt.Sprintf("finding %d", t.Finding), State: TaskBroken, Check: t.Check, Reason: t.Reason}
+	if t.Finding == 0 {
+		if !slices.Contains(*expected, t.Reason) {
+			*expected = append(*expected, t.Reason)
+		}
+		cell.Text = fmt.Sprintf("known %d", slices.Index(*expected, t.Reason)+1)
+	}
+	return cell
+}
+
+func notTested(names []string) string { return "Not tested: " + strings.Join(names, ", ") + "." }
+
+// summarize sets the sentence if it can say as much as the table: each column works for all rows, or was tested for none.
+func (t *clientTable) summarize(untestedClients []string) {
+	var names, untestedTasks []string
+	for _, row := range t.Rows {
+		names = append(names, row.Name)
+	}
+
+	for i, title := range t.Columns {
+		state := t.Rows[0].Cells[i].State
+		differs := func(row clientLine) bool { return row.Cells[i].State != state }
+		if state == TaskBroken || slices.ContainsFunc(t.Rows, differs) {
+			return
+		}
+		if state == TaskNotTested {
+			untestedTasks = append(untestedTasks, title)
+		}
+	}
+
+	t.AllWork = true
+	t.Sentence = "Clients that work: " + strings.Join(names, ", ") + "."
+	if untested := slices.Concat(untestedClients, untestedTasks); len(untested) > 0 {
+		t.Sentence += " " + notTested(untested)
+	}
+}
+
+var taskColors = map[TaskState]Verdict{TaskWorks: Pass, TaskBroken: Fail, TaskNotTested: NotRun}
+
+// clients prints the table of clients.
+func (c *console) clients() {
+	t := c.run.clientTable()
+	if t == nil {
+		return
+	}
+	if t.AllWork {
+		c.wrapped(t.Sentence, 0)
+		return
+	}
+
+	header := clientLine{Name: "client"}
+	for _, title := range t.Columns {
+		header.Cells = append(header.Cells, clientCell{Text: title})
+	}
+
+	lines := append([]clientLine{header}, t.Rows...)
+	widths := widthsOf(lines)
+
+	c.line("")
+	for _, line := range lines {
+		c.clientLine(line, widths)
+	}
+	for _, note := range t.Notes {
+		c.wrapped(plaintext.Line(note), 0)
+	}
+	c.line("")
+}
+
+// widthsOf returns the width of the names, and then that of each column.
+func widthsOf(lines []clientLine) []int {
+	widths := make([]int, 1+len(lines[0].Cells))
+	for _, line := range lines {
+		widths[0] = max(widths[0], utf8.RuneCountInString(plaintext.Line(line.Name)))
+		for i, cell := range line.Cells {
+			widths[i+1] = max(widths[i+1], len(cell.Text))
+		}
+	}
+	return widths
+}
+
+func (c *console) clientLine(line clientLine, widths []int) {
+	const gap = 2
+	name := plaintext.Line(line.Name)
+	c.out.WriteString(name)
+
+	padding := widths[0] - utf8.RuneCountInString(name)
+	for i, cell := range line.Cells {
+		c.out.WriteString(strings.Repeat(" ", padding+gap) + c.paint(cell.Text, taskColors[cell.State]))
+		padding = widths[i+1] - len(cell.Text)
+	}
+	c.out.WriteByte('\n')
+}
+
+func clientsMarkdown(run *Run) string {
+	t := run.clientTable()
+	if t == nil {
+		return ""
+	}
+	if t.AllWork {
+		return prose(t.Sentence) + "\n\n"
+	}
+
+	var b strings.Builder
+	fmt.Fprintf(&b, "| client | %s |\n|---|%s\n", strings.Join(t.Columns, " | "), strings.Repeat("---|", len(t.Columns)))
+	for _, row := range t.Rows {
+		fmt.Fprintf(&b, "| %s |", cell(row.Name))
+		for _, c := range row.Cells {
+			if c.State == TaskBroken {
+				c.Text = "**" + c.Text + "**"
+			}
+			fmt.Fprintf(&b, " %s |", c.Text)
+		}
+		b.WriteString("\n")
+	}
+	return b.String() + "\n" + paragraphs(t.Notes)
+}
