@@ -285,6 +285,14 @@ func checkAlive(a api.Answer, address string) *match.Fault {
 	return &match.Fault{Kind: reports.WrongContent, Code: match.Gone, Text: "Instances of running clients turn unhealthy or disappear"}
 }
 
+// acknowledgePushes keeps a subscriber running until its pushes are over. A push without an acknowledgement has its own requirement,
+// and what it does to a server must not break the tasks of other clients.
+func acknowledgePushes(s *client.Session, p *official.Process) {
+	if p.Connection != nil {
+		s.WaitOutVisibilityLimit()
+	}
+}
+
 func discovery(c official.Client) scenario {
 	discovers := func(h engine.History, a api.Answer) *match.Fault {
 		return c.Discovers(a, serviceOf(h), match.Fact(h, "instance"))
@@ -305,6 +313,7 @@ func discovery(c official.Client) scenario {
 			s.AwaitVisible(func() bool {
 				return c.Discovers(p.Send("discover", c.Discover, official.ForInstance(i)), i.Service, i.Address()) == nil
 			})
+			acknowledgePushes(s, p)
 		},
 		Checks: []suites.Check{c.Check("discover", c.Connects(consumer), official.InLast(consumer+".discover", discovers))},
 	}

@@ -79,6 +79,7 @@ func subscribe(s *client.Session, c official.Client) {
 	if c.SeesEmptyLists {
 		cause(lastGoes, removeFirst)
 	}
+	acknowledgePushes(s, p)
 }
 
 // subscriber gets the lists of a service as its client does.
