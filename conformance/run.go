@@ -66,7 +66,8 @@ type Options struct {
 	// Catalogue is that of the file with the expectations: newer checks run, but do not change the exit code. If it is 0, all checks
 	// count without Expectations, and with them those that existed before files had this number.
 	Catalogue int
-	// WritesExpectations says that a file will be made from the run. Inconclusive checks then run again, as they do with Expectations.
+	// WritesExpectations says that a file will be made from the run. Inconclusive checks then run again, as they do with Expectations,
+	// and the sweep sends each race in both orders.
 	WritesExpectations bool
 	// Sink stores the log during the run, Observer shows the progress. Both may be nil.
 	Sink     engine.Sink

@@ -34,6 +34,7 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 	if o.round != nil {
 		options.Round = &sweep.Round{Cases: o.round.Cases, Times: o.round.Times}
 	}
+	options.TriesBothOrders = o.WritesExpectations && o.Baseline == nil
 	options.Subject = subjectOf(o, d, options.IsCluster)
 	options.Answers, options.Baseline = baselinesOf(o, d)
 

@@ -89,6 +89,8 @@ type Options struct {
 	ToolVersion string
 	// Round limits some checks to their suspects, and repeats those. It needs Baseline. It is nil in a main run.
 	Round *Round
+	// TriesBothOrders is for a run that must see each failure that a race can have by its order.
+	TriesBothOrders bool
 }
 
 // Sweep is the sweep of one run.
@@ -137,6 +139,7 @@ func newSweep(o Options, standard *judge.Standard) *Sweep {
 
 func (s *Sweep) newRun(target *fixtures.Target) *send.Run {
 	r := send.NewRun(target, s.deployment, s.oracle, s.options.Answers)
+	r.TriesBothOrders = s.options.TriesBothOrders
 	r.Intercept = s.intercept
 	return r
 }

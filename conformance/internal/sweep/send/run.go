@@ -45,6 +45,8 @@ type Run struct {
 	Oracle     *judge.Oracle
 	// Answers gets the whole answers, or is nil.
 	Answers *baseline.File
+	// TriesBothOrders also sends the rival of each race first. Otherwise chance decides whether a run sees that order.
+	TriesBothOrders bool
 	// Intercept lets tests change requests and answers. It can be nil.
 	Intercept func(next Transport) Transport
 
@@ -313,6 +315,13 @@ func (a *Attempt) attemptUntilDifferent(ctx context.Context, c *testcase.Case, r
 		inOrder = a.effectsInOrder(ctx, c)
 	}
 
+	if a.run.TriesBothOrders {
+		differs := a.differsWithRivalFirst(ctx, c, record)
+		if differs {
+			return
+		}
+	}
+
 	for chances > 0 {
 		chances--
 		a.attemptOnce(ctx, c, func(c *testcase.Case, own *Attempt) {
@@ -327,6 +336,23 @@ func (a *Attempt) attemptUntilDifferent(ctx context.Context, c *testcase.Case, r
 			}
 		})
 	}
+}
+
+// differsWithRivalFirst sends a race without a delay in the order that it has only now and then. It records the attempt if that differs.
+func (a *Attempt) differsWithRivalFirst(ctx context.Context, c *testcase.Case, record func(*testcase.Case, *Attempt)) (differs bool) {
+	if c.Class != testcase.Racing || c.Delay > 0 || c.InOrder != nil {
+		return false
+	}
+
+	reversed := *c
+	reversed.InOrder = []testcase.Step{c.Rival, {Route: c.Route, With: c.ForRequestAndReads}}
+	a.attemptOnce(ctx, &reversed, func(_ *testcase.Case, own *Attempt) {
+		differs = own.Differs(c)
+		if differs {
+			record(c, own)
+		}
+	})
+	return differs
 }
 
 // effectsInOrder sends the requests of a race one after the other, in both orders, and returns the reads after each order.
