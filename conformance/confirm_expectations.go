@@ -21,11 +21,13 @@ func (o Options) repeatsForFile() bool {
 func (c *confirmation) repeatDoubtful(ctx context.Context) {
 	const mostRuns = 2
 
-	for range mostRuns {
+	for run := range mostRuns {
 		var ids []string
 		first := map[string]reports.CheckResult{}
 		for _, check := range reports.Assemble(c.log).Checks {
-			if c.isDoubtful(check) {
+			// The engine has already recorded an inconclusive check twice, so a server that is still too slow stays so.
+			isSlowAgain := run > 0 && check.Verdict == reports.Inconclusive
+			if c.isDoubtful(check) && !isSlowAgain {
 				ids = append(ids, check.ID)
 				first[check.ID] = check
 			}

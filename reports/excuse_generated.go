@@ -37,7 +37,7 @@ func (e Expectation) explainsDoubt(c CheckResult) bool {
 // allowsMilder reports whether a change has come late that is known not to come at all. The end of the recording decides between both.
 func (e Expectation) allowsMilder(s Symptom) bool {
 	isSameAssertion := e.Symptom.Case == "" || (e.Symptom.Case == CaseLaterAssertion) == (s.Case == CaseLaterAssertion)
-	return e.Finding != "" && e.Symptom.Code == codeNever && s.Code == codeTooLate && isSameAssertion
+	return (e.Finding != "" || e.IsEarlier) && e.Symptom.Code == codeNever && s.Code == codeTooLate && isSameAssertion
 }
 
 // yieldsToOther reports whether an entry says nothing about a check with another verdict. A generated entry for a check that was not

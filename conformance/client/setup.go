@@ -1,6 +1,7 @@
 package client
 
 import (
+	"fmt"
 	"maps"
 	"net/http"
 	"strings"
@@ -91,13 +92,19 @@ func (s *Session) standIn(key string) *Connection {
 // PrepareService is CreateService for a scenario that only needs the service. On a server that cannot create a service, a registration
 // creates it, and an update gives it its settings.
 func (s *Session) PrepareService(name string, service api.Service, settings map[string]string) {
+	problem := s.TryPrepareService(name, service, settings)
+	s.Require(problem == "", "a service with settings is needed: %s", problem)
+}
+
+// TryPrepareService is PrepareService for a scenario in which only some checks need the settings. It returns why the service lacks them, or "".
+func (s *Session) TryPrepareService(name string, service api.Service, settings map[string]string) (problem string) {
 	version := s.API
 	if s.rehearsal == nil {
 		version = s.target.Ways.Version(api.CreateService, s.API)
 	}
 	if version != nil {
 		s.Over(version).CreateService(name, service, settings)
-		return
+		return ""
 	}
 
 	// Nacos creates a persistent service by default.
@@ -110,22 +117,23 @@ func (s *Session) PrepareService(name string, service api.Service, settings map[
 	}
 
 	if registration := s.Register(name, i); registration.Status != http.StatusOK {
-		return
+		return ""
 	}
 	s.AwaitVisible(func() bool { return state().IsPresent() })
 
-	s.updateSettings(name, service, settings)
+	problem = s.updateSettings(name, service, settings)
 
 	s.Deregister(name, i)
 	s.AwaitVisible(func() bool { return state() == api.Absent })
+	return problem
 }
 
-// updateSettings ends the scenario if the server cannot give a service the settings besides its type.
-func (s *Session) updateSettings(name string, service api.Service, settings map[string]string) {
+// updateSettings gives a service the settings besides its type. It returns why the server has refused that, or "".
+func (s *Session) updateSettings(name string, service api.Service, settings map[string]string) (problem string) {
 	others := maps.Clone(settings)
 	delete(others, "ephemeral")
 	if len(others) == 0 {
-		return
+		return ""
 	}
 
 	update := map[string]string{"protectThreshold": "0"} // v1 demands it
@@ -133,8 +141,12 @@ func (s *Session) updateSettings(name string, service api.Service, settings map[
 
 	r := s.API.UpdateService(service, update)
 	a := s.Send(name, r)
-	s.Require(a.Status == http.StatusOK, "a service with settings is needed: %s %s answered %d %s", r.Method, r.Path, a.Status, strings.TrimSpace(a.Err))
+	if a.Status != http.StatusOK {
+		return fmt.Sprintf("%s %s answered %d %s", r.Method, r.Path, a.Status, strings.TrimSpace(a.Err))
+	}
+
 	s.WaitOutVisibilityLimit()
+	return ""
 }
 
 // PrepareNamespace is CreateNamespace for a scenario that only stores data in the namespace. Nacos also stores data in a namespace that

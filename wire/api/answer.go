@@ -188,13 +188,18 @@ func (a Answer) Host(address string) (Host, bool) {
 	return hostAt(hosts, address)
 }
 
-func hostAt(hosts []Host, address string) (Host, bool) {
-	i := slices.IndexFunc(hosts, func(h Host) bool { return h.Address == address })
-	if i < 0 {
-		return Host{}, false
+// hostAt chooses by their content among several instances at the address, because the order of a list can differ in each answer.
+func hostAt(hosts []Host, address string) (chosen Host, isFound bool) {
+	for _, h := range hosts {
+		if h.Address == address && (!isFound || h.sortKey() < chosen.sortKey()) {
+			chosen = h
+			isFound = true
+		}
 	}
-	return hosts[i], true
+	return chosen, isFound
 }
+
+func (h Host) sortKey() string { return fmt.Sprint(h.Cluster, " ", h.Healthy, h.Weight, h.Metadata) }
 
 // ServiceNames returns the names in a list of services, false if the answer has no such list.
 func (a Answer) ServiceNames() ([]string, bool) {

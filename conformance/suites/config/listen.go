@@ -162,6 +162,7 @@ func hold() scenario {
 			hasty.Poll("poll", atOnce)
 			c.Poll("poll", poll())
 			c.AwaitChange(func() { s.Sleep(timeout - time.Second) })
+			hasty.AwaitChange(func() {}) // if the server holds both polls, chance decides which one ends first
 		},
 		Checks: []suites.Check{
 			expect("poll-held", published("publish", first), empty(name).Reporting("the long poll ended")),

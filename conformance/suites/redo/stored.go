@@ -52,7 +52,7 @@ func storedData() scenario {
 
 func restartWithData(s *client.Session) {
 	service := s.NewService("stored")
-	s.PrepareService("create", service, map[string]string{"protectThreshold": "0.5", "metadata": `{"b":"1"}`})
+	s.TryPrepareService("create", service, map[string]string{"protectThreshold": "0.5", "metadata": `{"b":"1"}`})
 	s.Send("unchecked", s.API.UpdateCluster(service, api.DefaultCluster, api.HealthChecks{Checker: `{"type":"NONE"}`}))
 	register := func(name string, in api.Service, ephemeral string) api.Instance {
 		i := s.NewInstanceAs(name, in).With("ephemeral", ephemeral).With("weight", "3").With("metadata", `{"a":"1"}`)
