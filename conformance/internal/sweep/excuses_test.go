@@ -180,3 +180,37 @@ func TestAnAcceptedStatusHoldsTheEffect(t *testing.T) {
 		t.Errorf("expected a warning and %v, found %v and %v", accepted, run.Statements, renewed)
 	}
 }
+
+func TestARunThatWritesAFileSeesBothOrdersOfARace(t *testing.T) {
+	testenv.Repetitive(t)
+	race := standardOf("2.5").CasesByID()[`publish.v1-client 0 ms before "publish content=b"`]
+
+	// The defect shows only if the rival has ended before the request begins. In virtual time, no race without a delay has that order.
+	var rivalEnded atomic.Pointer[time.Time]
+	garbles := mutant{"garbles the later write", []*testcase.Case{race}, func(r description.Request, next send.Transport) send.Response {
+		content := r.FieldsIn("")["content"]
+		if ended := rivalEnded.Load(); content == "a" && ended != nil && time.Since(*ended) > 0 {
+			r.Fields["content"] = r.Fields["dataId"]
+		}
+		if content == "b" {
+			rivalEnded.Store(new(time.Now()))
+		}
+		return next(r)
+	}}
+
+	differs := func(m mutant, triesBothOrders bool) (differs bool) {
+		rivalEnded.Store(nil)
+		s := fullSweep("2.5")
+		s.options.TriesBothOrders = triesBothOrders
+		s.intercept = m.intercept
+
+		synctest.Test(t, func(t *testing.T) {
+			differs = observe(t, s, protected.Start(t, "2.5"), m.cases, send.BriefWaits)[race].Differs(race)
+		})
+		return differs
+	}
+
+	if !differs(garbles, true) || differs(garbles, false) || differs(healthy(garbles.cases), true) {
+		t.Error("expected a difference only for the defect, and only with both orders")
+	}
+}
