@@ -66,7 +66,7 @@ func allowedWrites(env environment, o Options, plan *engine.Plan[*fixtures.Targe
 	for _, c := range plan.Record().Checks {
 		if c.Applies && c.NotRun == "" {
 			labels = append(labels, c.Labels...)
-			hasSweep = hasSweep || c.Area == sweep.Area
+			hasSweep = hasSweep || (c.Area == sweep.Area && strings.HasPrefix(c.ID, "naming."))
 			hasNamespaces = hasNamespaces || strings.HasPrefix(c.ID, "namespace.") || strings.HasPrefix(c.ID, "config.")
 		}
 	}
@@ -76,9 +76,13 @@ func allowedWrites(env environment, o Options, plan *engine.Plan[*fixtures.Targe
 	mode := env.Target().Settings.FunctionMode
 	hasNaming := mode != "config" && !env.forbidsInstances
 
+	// A running cluster gets only a part of the sweep.
+	sweepCreatesServices := hasSweep && !isCluster(env.Target(), d.shown)
+	createsServices := sweepCreatesServices || slices.Contains(made, string(harm.PersistentNaming))
+
 	return ways.Options{
 		Instances:  hasNaming,
-		Services:   hasNaming && !isForbidden && (slices.Contains(made, string(harm.PersistentNaming)) || (hasSweep && env.IsDisposable())),
+		Services:   hasNaming && createsServices && !isForbidden,
 		Configs:    mode != "naming" && slices.Contains(labels, suites.LabelHistory),
 		Namespaces: hasNamespaces && slices.Contains(labels, suites.LabelHistory),
 

@@ -176,6 +176,8 @@ func (d diagnosis) refusalIn(step Answer) (reports.Deviation, bool) {
 		return reports.Deviation{}, false
 	case !d.isExamined(step) && step.request.isCompareAndSet(): // a refusal is one of its two regular outcomes
 		return reports.Deviation{}, false
+	case !d.isExamined(step) && d.hasWorkedLater(step):
+		return reports.Deviation{}, false
 	case !d.isExamined(step) && (!d.prepares(step) || !d.shouldHaveWorked(step) || d.isForOtherInstance(step)):
 		return reports.Deviation{}, false
 	}

@@ -38,6 +38,13 @@ func (d diagnosis) mayHaveCaused(step Answer) bool {
 	return step.isWrite() || isOfEvidence || !hasOwnEvidence
 }
 
+// hasWorkedLater reports whether the very same request has succeeded before the failure, as a beat does that the scenario repeats.
+func (d diagnosis) hasWorkedLater(step Answer) bool {
+	return slices.ContainsFunc(d.stepsUpToFailure(), func(later Answer) bool {
+		return later.Event.Seq > step.Event.Seq && later.Event.Name == step.Event.Name && later.request == step.request && !later.isError()
+	})
+}
+
 // isRequired reports whether a check of the scenario requires this outcome of the step.
 func (d diagnosis) isRequired(step Answer, o outcome) bool {
 	return slices.ContainsFunc(d.Neighbours, func(a engine.Asserted) bool {

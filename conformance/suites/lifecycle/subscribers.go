@@ -1,6 +1,8 @@
 package lifecycle
 
 import (
+	"time"
+
 	"github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
@@ -68,6 +70,42 @@ func manySubscriptions() scenario {
 			expect("unsubscription-of-one-client",
 				match.ReceiveMessage("a.push").Since("deregister").Where("without instances", empty),
 				match.ReceiveNoMessage("b.push", "b.unsubscribe")),
+		},
+	}
+}
+
+// twoSubscriptions needs neither pushes for other groups nor quick pushes, which other checks test.
+func twoSubscriptions() scenario {
+	const patience = 5 * time.Second
+	names := []string{"first", "second"}
+
+	return scenario{
+		ID:          "lifecycle.two-subscriptions",
+		Description: "A gRPC connection subscribes two services of the default group. An instance registers in each.",
+		APIs:        suites.GRPC,
+		Run: func(s *client.Session) {
+			s = s.SetUp()
+			c := s.Connect("a")
+
+			var instances []api.Instance
+			for _, name := range names {
+				i := s.NewInstanceAs(name, s.NewService(name))
+				c.Subscribe("subscribe", i.Service, true)
+				instances = append(instances, i)
+			}
+
+			for n, i := range instances {
+				s.Register("register-"+names[n], i)
+			}
+			s.AwaitVisible(until.Pushed(c, instances...))
+		},
+		Checks: []suites.Check{
+			check("subscriptions-add-up.grpc-default-group", func(g gomega.Gomega, h engine.History) {
+				for _, name := range names {
+					g.Expect(h).To(match.ReceiveMessage("a.push").Since("register-"+name).Within(engine.Window{Until: patience}).
+						Where("with the "+name+" instance", match.Having(h, name, func(match.Host) bool { return true })))
+				}
+			}),
 		},
 	}
 }

@@ -29,7 +29,7 @@ func Suite() engine.Suite[*fixtures.Target] {
 		setUp(), plainSetUp(), unlabelledSetUp(),
 		withdrawalOverHTTP(), publication(), sameAddressTwice(), batch(), connectionClosed(), halfClosed(), keptAlive(),
 		dataOverGRPC(), foreignDeregistration(), idleConnection(), closedWithAll(), subscription(), manySubscriptions(),
-		severalServices(), requestOrder(), requestOrderOverGRPC(), otherAddresses(), addressOfBothAPIs(), addressInTwoClusters(), listedInstance(),
+		severalServices(), twoSubscriptions(), requestOrder(), requestOrderOverGRPC(), otherAddresses(), addressOfBothAPIs(), addressInTwoClusters(), listedInstance(),
 		emptied(), neverUsed(), neverUsedButSubscribed(), recreatedService(), expiredMetadata(), instanceMetadata(), persistentMetadata(),
 		settingsBesideMetadata(), occupiedServices(),
 		withoutGroup(), withoutName(), withoutNameOverGRPC(), cleaningBesideNameless(),
