@@ -1780,7 +1780,7 @@ requirements:
     lines:
       "2.0": {notTested: not verified against a real server of this line yet}
       2.2.0: {expected: "a push for each service {window} after the response", window: visible}
-    variants: [grpc]
+    variants: [grpc, grpc-default-group]
     sources:
       - nacos 2.5.1 naming/core/v2/client/AbstractClient.java:107
       - measured on 2.5.1 and 3.1.0

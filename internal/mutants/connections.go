@@ -120,7 +120,7 @@ func connectionMutants() []Mutant {
 			mustFail("unexpected", "second-subscription-not-pushed.grpc"),
 		mutant("lifecycle.no-push-of-registrations", "Registrations are not pushed.",
 			func(b *behaviour.Behaviour) { b.Push.OnRegistration = false }).
-			mustFail("never", "every-subscriber-pushed.grpc push-names-service.grpc subscriptions-add-up.grpc registration-pushed.grpc").
+			mustFail("never", "every-subscriber-pushed.grpc push-names-service.grpc subscriptions-add-up.{grpc,grpc-default-group} registration-pushed.grpc").
 			mayFail("subscription-stays"),
 		mutant("lifecycle.no-empty-push", "Empty views are not pushed.",
 			func(b *behaviour.Behaviour) { b.Push.SendsEmpty = false }).

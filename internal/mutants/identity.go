@@ -39,7 +39,7 @@ func placeMutants() []Mutant {
 			mustFail("unexpected", "push-concerns-one-service.grpc"),
 		mutant("lifecycle.one-subscription", "A connection is subscribed only to the last service.",
 			func(b *behaviour.Behaviour) { b.Push.ManySubscriptions = false }).
-			mustFail("never", "subscriptions-add-up.grpc").
+			mustFail("never", "subscriptions-add-up.{grpc,grpc-default-group}").
 			mayFail("every-subscriber-pushed unsubscription-of-one-client subscription-stays"),
 		mutant("lifecycle.unsubscribes-all", "One unsubscribe removes the subscriptions of all clients.",
 			func(b *behaviour.Behaviour) { b.Push.EndsForAll = true }).
