@@ -7,6 +7,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/mutants"
@@ -29,10 +30,11 @@ func mutantPairs() (pairs []mutantPair) {
 		isPaired := false
 		for _, check := range killsOn(line, m) {
 			first, exists := firstOf[check]
+			isMilder := first.Reason == match.Never && m.Reason == match.TooLate // a file excuses that on purpose
 			switch {
 			case !exists:
 				firstOf[check] = m
-			case first.Reason != m.Reason && !isPaired:
+			case first.Reason != m.Reason && !isMilder && !isPaired:
 				pairs = append(pairs, mutantPair{check, first, m})
 				isPaired = true
 			}

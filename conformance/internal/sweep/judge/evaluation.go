@@ -36,7 +36,7 @@ type evaluation struct {
 	failed, known, warning *finding
 	// lacking is the first case that differs from Nacos, and for which the baseline lacks the answer.
 	lacking *finding
-	// symptoms has the cases that always fail, and lost counts the cases that have lost a write.
+	// symptoms has the cases that always fail or may do so, and lost counts the cases that have lost a write.
 	symptoms []reports.Symptom
 	lost     int
 }
@@ -145,6 +145,8 @@ func (e *evaluation) add(c *testcase.Case, attempts []recordedAttempt, recorded 
 	case isConfirmed:
 		e.failed = firstOf(e.failed, last.finding(c, d))
 		e.symptoms = append(e.symptoms, reports.Symptom{Code: symptomCode(c, last.data.Observed), Case: c.Name, Race: c.Race})
+	default: // a written file needs the case for the runs that are fast enough to confirm it
+		e.symptoms = append(e.symptoms, reports.Symptom{Code: symptomCode(c, last.data.Observed), Case: c.Name, Race: c.Race, IsUnproven: true})
 	}
 }
 
