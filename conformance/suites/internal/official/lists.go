@@ -17,7 +17,7 @@ func (c Client) list(a api.Answer) (map[string]any, *match.Fault) {
 	var fault *match.Fault
 	switch {
 	case a.Type == "NotifySubscriberRequest":
-		fault = c.decode(object, anyRequest)
+		fault = c.decode(object, anyRequest, a.Type)
 	case a.Type == Queried && c.Refresh != "":
 		fault = c.Accept(a, Queried)
 	default:

@@ -89,6 +89,7 @@ func TestWhichClientsCanRead(t *testing.T) {
 		{Subscribed, `"cacheMillis":10000`, `"cacheMillis":null`, []string{"python", "rust", "csharp"}},
 		{Subscribed, `"checksum":""`, `"checksum":"","more":[1]`, nil},
 		{push, `"headers":{},`, ``, []string{"rust"}}, // as eden pushes
+		{push, `"requestId":"1",`, ``, []string{"go"}},
 		{push, `"clusters":""`, `"clusters":"DEFAULT"`, []string{"go", "python", "csharp"}},
 		{push, `"name":"s"`, `"name":"g@@s"`, []string{"java2", "go", "python", "csharp"}},
 		{ConfigRead, `"beta":false`, `"beta":false,"tag":false`, []string{"rust", "csharp"}}, // as Polaris answers

@@ -172,7 +172,10 @@ var golang = Client{
 		LoginHeaders: map[string]string{"Content-Type": formType, "User-Agent": "Go-http-client/1.1"},
 	},
 	reading: reading{
-		decoder:    decoder{required: names{login: "tokenTtl"}, types: merged(typesOfNacos, typed(aBoolean, "tag"))},
+		decoder: decoder{
+			required: names{"NotifySubscriberRequest": "requestId", login: "tokenTtl"}, // it panics without either
+			types:    merged(typesOfNacos, typed(aBoolean, "tag")),
+		},
 		notifiedBy: groupApart, order: increasing, readsSuccess: true,
 	},
 }
