@@ -173,6 +173,7 @@ func useAll(s *client.Session, service api.Service, has func(feature string) boo
 		c := s.Connect("a")
 		c.Subscribe("subscribe", service, true)
 		c.Register("register", i)
+		c.Subscribe("unsubscribe", service, false) // a push to a closing connection gets no acknowledgement, which some servers do not survive
 		c.Query("query", service)
 		c.Deregister("deregister", i)
 	}

@@ -47,6 +47,10 @@ func subscription(c official.Client) scenario {
 	}
 }
 
+// stayTime lets the instances grow older before they leave, because a server may notice only the changes of data that is new. It ends
+// before an instance without heartbeats turns unhealthy.
+const stayTime = 8 * time.Second
+
 func subscribe(s *client.Session, c official.Client) {
 	first := newInstance(s)
 	second := s.NewInstanceAs("second", first.Service)
@@ -74,7 +78,10 @@ func subscribe(s *client.Session, c official.Client) {
 	}
 
 	var removeSecond func()
+	subscribed := s.Now()
 	cause(secondComes, func() { removeSecond = provide(s, c, "second-provider", second) }, first.Address(), second.Address())
+
+	s.SleepUntil(subscribed, stayTime)
 	cause(secondGoes, removeSecond, first.Address())
 	if c.SeesEmptyLists {
 		cause(lastGoes, removeFirst)
