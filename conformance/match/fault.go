@@ -100,8 +100,8 @@ func (f *Fault) reason(x Answer) string {
 		return fmt.Sprintf("%q got %s, expected success", step, x.summary())
 	case f.Kind == reports.MissingProperty:
 		return fmt.Sprintf("the client cannot read %q without the property %s: it got %s", step, f.Text, x.summary())
-	case f.Kind == reports.MissingMessage:
-		return fmt.Sprintf("%s: none came after %q", f.Text, step)
+	case f.Step.Kind == reports.KindMark:
+		return fmt.Sprintf("%s: nothing came after %q", f.Text, step)
 	}
 	return fmt.Sprintf("%s: %q got %s", f.Text, step, x.summary())
 }

@@ -155,6 +155,6 @@ func learnsOf(c official.Client, ch change) official.Finder {
 		case fault != nil:
 			return fault.At(last)
 		}
-		return &match.Fault{Step: last, Kind: reports.WrongContent, Text: ch.missed}
+		return &match.Fault{Step: last, Kind: reports.MissingMessage, Text: ch.missed}
 	}
 }
