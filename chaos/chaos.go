@@ -63,6 +63,8 @@ type Options struct {
 	Period time.Duration
 	// Unsupported are the features and the parts of the workload that the clients do not use.
 	Unsupported []string
+	// HasEarlierExpectations is true for a file of a release up to 0.8.0. A missing part that its workload did not need then only gets a warning.
+	HasEarlierExpectations bool
 	// Earlier is the run of the baseline, or nil. A part of the workload that its server could do must not be missing.
 	Earlier *reports.Run
 	// SDK is a real client library, or nil. It needs real time.

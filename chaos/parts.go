@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
@@ -64,8 +65,8 @@ func (o Options) partsOfBaseline(scenario string) (parts []string) {
 		}
 	}
 
-	// Releases up to 0.8.0 did not list missing parts, but ran no scenario without these.
-	required := []string{fixtures.PersistentInstances, fixtures.FractionalWeights, fixtures.Configurations, fixtures.OuterWhitespace}
+	// Releases up to 0.8.0 did not list missing parts.
+	required := workload.RequiredParts()
 	return slices.DeleteFunc(parts, func(part string) bool {
 		isMissing := slices.ContainsFunc(earlier.MissingParts, func(missing reports.MissingPart) bool { return missing.Part == part })
 		needsMissing := slices.ContainsFunc(earlier.MissingParts, func(missing reports.MissingPart) bool {

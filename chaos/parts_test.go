@@ -187,3 +187,18 @@ func TestAFailureCountsBesideAMissingPart(t *testing.T) {
 	g.Expect(run.Exit).To(Equal(reports.ExitFailed))
 	expectVerdict(t, run, "configurations", reports.Fail, invariant.Resurrected)
 }
+
+func TestEarlierExpectationsTolerateOnlyThePartsThatWereOptional(t *testing.T) {
+	t.Parallel()
+
+	for requests, exit := range map[string]int{
+		`^POST \S+/auth/users `:                   reports.ExitExpected,
+		`^POST \S+/ns/instance .*ephemeral=false`: reports.ExitInconclusive,
+	} {
+		run := simulate(t, refusing(requests, notAcceptable, forever), allParts, func(o *chaos.Options) { o.HasEarlierExpectations = true })
+
+		g := NewWithT(t)
+		g.Expect(run.Exit).To(Equal(exit), console(run))
+		g.Expect(run.MissingParts).To(HaveLen(1))
+	}
+}

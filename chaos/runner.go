@@ -99,6 +99,7 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 	if !replacesNodes(r.scenario) {
 		options.Ways = r.ways
 		options.MayLeaveOut = true
+		options.ToleratesOptional = r.HasEarlierExpectations
 		options.PartsOfBaseline = r.partsOfBaseline(r.scenario.Name)
 	}
 

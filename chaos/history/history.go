@@ -68,6 +68,8 @@ type MissingPart struct {
 	IsDeclared bool   `json:"declared,omitempty"`
 	// IsLost is true if the server of the baseline could do the part.
 	IsLost bool `json:"lost,omitempty"`
+	// IsTolerated is true if the part changes no verdict, because the expectations are those of a release that did not need it.
+	IsTolerated bool `json:"tolerated,omitempty"`
 }
 
 // Lateness says how much later than planned the timers of nacos-tck fired.

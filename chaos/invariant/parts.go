@@ -49,7 +49,7 @@ func (i Invariant) withMissingParts(h *history.History, result Result) Result {
 	isLost := false
 	for _, missing := range h.MissingParts {
 		switch {
-		case !slices.Contains(neededBy[missing.Part], i.Name):
+		case !slices.Contains(neededBy[missing.Part], i.Name) || missing.IsTolerated:
 		case missing.IsDeclared:
 			declared = append(declared, missing.Part)
 		default:

@@ -21,8 +21,14 @@ func (w *Workload) leaveOut(missing history.MissingPart) {
 	if !slices.Contains(w.missingParts, missing.Part) {
 		w.missingParts = append(w.missingParts, missing.Part)
 		missing.IsLost = slices.Contains(w.PartsOfBaseline, missing.Part)
+		missing.IsTolerated = missing.IsTolerated && !missing.IsLost
 		w.rec.Fact(history.EventMissingPart, missing)
 	}
+}
+
+// RequiredParts returns the parts without which releases up to 0.8.0 ran no scenario.
+func RequiredParts() []string {
+	return []string{fixtures.PersistentInstances, fixtures.FractionalWeights, fixtures.Configurations, fixtures.OuterWhitespace}
 }
 
 // lacks reports whether one of the parts was left out.
@@ -56,7 +62,9 @@ func (w *Workload) goOnWithout(name string, err error, parts ...string) {
 		w.note("Not tested: %s, because %v.", name, err)
 		return
 	}
-	w.leaveOut(history.MissingPart{Part: parts[0], Reason: fmt.Sprintf("%s: %v", name, err)})
+
+	isOptional := !slices.Contains(RequiredParts(), parts[0]) && parts[0] != fixtures.CompareAndSet
+	w.leaveOut(history.MissingPart{Part: parts[0], Reason: fmt.Sprintf("%s: %v", name, err), IsTolerated: isOptional && w.ToleratesOptional})
 }
 
 // isInability reports whether required data may be left out after an error. Errors of the server, lost writes and a missing login are
@@ -85,7 +93,8 @@ func (w *Workload) findInstanceParts(ctx context.Context) error {
 		isOfLine := slices.Contains(fixtures.LinesWith(v.Client), w.Nodes[0].Line)
 		switch support := w.server.Feature(v.Client); {
 		case support == fixtures.Unanswered && isOfLine && !w.Nodes[0].IsRelease:
-			w.leaveOut(history.MissingPart{Part: v.Client, Reason: "that API is not available, although line " + w.Nodes[0].Line + " has it"})
+			reason := "that API is not available, although line " + w.Nodes[0].Line + " has it"
+			w.leaveOut(history.MissingPart{Part: v.Client, Reason: reason, IsTolerated: w.ToleratesOptional})
 		case support == fixtures.Answered && w.Ways.Problem(api.Register, v.Name) != "":
 			w.confirmRefusal(ctx, v)
 		}

@@ -36,7 +36,9 @@ type Options struct {
 	MayLeaveOut bool
 	// PartsOfBaseline are the parts that the server of a baseline could do.
 	PartsOfBaseline []string
-	Extras          []Extra
+	// ToleratesOptional is for the expectations of a release up to 0.8.0. Only the parts that its workload has needed change a verdict.
+	ToleratesOptional bool
+	Extras            []Extra
 	// SDK is a real client library, or nil. It needs real time.
 	SDK fixtures.SDK
 	// Leaves1x stops the writes of persistent instances after the set-up, until all nodes have left the mode of Nacos 1.x. Until

@@ -122,6 +122,7 @@ func (f *Flags) WithServers(c *cobra.Command, o chaos.Options, purpose target.Us
 	}
 	o.Expectations = slices.Concat(f.known.Reports(), o.Expectations)
 	o.Unsupported = f.known.DeclaresUnsupported()
+	o.HasEarlierExpectations = f.known.PrecedesParts()
 	needs := target.Options{
 		Use: purpose, Unsupported: o.Unsupported, LogDir: f.Out, Seed: o.Seed, ClockJumps: hasClockJump(o.Scenarios, plan.Record()),
 		Authentication: f.Authentication, BeforeWrites: f.BeforeWrites,
