@@ -46,7 +46,10 @@ func usesHTTP(s *scenario.Scenario) bool {
 	return slices.ContainsFunc(s.Operations, func(o scenario.Operation) bool { return o.Over == "http" })
 }
 
-// mayRegister is false if an instance would harm a server that stays. The preparation of the load then says so.
+// mayRegister is false if instances can harm a server that stays. The preparation of the load may then refuse, before any write.
 func mayRegister(ctx context.Context, t *fixtures.Target) bool {
-	return t.Undo == nil || harm.Examine(ctx, fixtures.HTTPOptionsOf(t.All())).RiskOf(harm.EphemeralNaming, harm.PersistentNaming) == nil
+	if t.Undo == nil {
+		return true
+	}
+	return harm.Examine(ctx, fixtures.HTTPOptionsOf(t.All())).RiskOf(harm.EphemeralNaming, harm.PersistentNaming, harm.ManyServices) == nil
 }

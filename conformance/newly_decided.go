@@ -32,7 +32,9 @@ func tryEarlierSetUps(ctx context.Context, env environment, o Options) (s earlie
 
 	bare := runWays{options: ways.Options{Instances: o.ways.options.Instances, Form: new(api.BareForm)}}
 	s.areRefused = used.Form == api.FullForm || len(used.LostIn(bare.find(ctx, env))) > 0
-	s.areReplaced = slices.ContainsFunc(used.Tried, func(w api.Way) bool { return w.Problem != "" })
+
+	usual := env.api().Name
+	s.areReplaced = slices.ContainsFunc(used.Tried, func(w api.Way) bool { return w.Problem != "" && (w.Name == usual || w.Name == api.Implicit) })
 	return s
 }
 
@@ -78,8 +80,10 @@ func (s earlierSetUps) undecidedParts(c reports.PlannedCheck, earlier []reports.
 			parts = append(parts, reports.KnownSymptom{Case: known.Case})
 		case isUndecided:
 			return make([]reports.KnownSymptom, 1)
-		case reports.DeviationKind(known.Case).IsCause(): // the same failure, for which that release may have blamed an unrelated step
+		case known.Kind() == reports.MissingRoute: // the same failure, for which that release may have blamed an unrelated route
 			parts = append(parts, reports.KnownSymptom{Code: known.Code})
+		case known.Kind().IsCause(): // or an earlier step, where the check itself lacks its route
+			parts = append(parts, reports.KnownSymptom{Code: known.Code, Case: string(reports.MissingRoute)})
 		}
 	}
 	return parts

@@ -7,6 +7,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/checkid"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -52,5 +53,50 @@ func TestOnlyChecksThatWereNotDecidedGetAWarning(t *testing.T) {
 		g := NewWithT(t)
 		g.Expect(exits(true)).To(Equal([]int{c.passes, c.sameCase, c.otherCase}), "%+v", c)
 		g.Expect(exits(false)).To(Equal([]int{3, 1, 1}), "%+v in a file of today", c)
+	}
+}
+
+func TestAKnownRefusalDoesNotExcuseALostWrite(t *testing.T) {
+	for kind, exit := range map[reports.DeviationKind]int{reports.MissingRoute: reports.ExitExpected, reports.MissingEntry: reports.ExitFailed} {
+		known := reports.Expectation{Check: "a", Verdict: reports.Fail, Symptom: reports.KnownSymptom{Code: "missing", Case: "refused"}, IsEarlier: true}
+		o := Options{Expectations: []reports.Expectation{known}, ways: &runWays{}}
+		plan := reports.Plan{Checks: []reports.PlannedCheck{{ID: "a", Applies: true}}}
+
+		run := reports.Assemble(&reports.Log{
+			Plan: plan, Expectations: append(o.Expectations, newlyDecided(o, plan)...), End: &reports.End{},
+			Results: []reports.Result{{Check: "a", Verdict: reports.Fail, Symptoms: []reports.Symptom{{Code: "missing", Case: string(kind)}}}},
+		})
+		NewWithT(t).Expect(run.Exit).To(Equal(exit), string(kind))
+	}
+}
+
+func TestACheckIsNotNewIfAnOlderCheckHasPassedItsAssertion(t *testing.T) {
+	const successor, predecessor = "naming.compat.group-parameter.v1", "naming.lifecycle.grouped-name.v1"
+
+	for name, c := range map[string]struct {
+		planned, known []string
+		isNew          bool
+	}{
+		"the older check has passed":  {[]string{successor, predecessor}, []string{"other"}, false},
+		"the older check has failed":  {[]string{successor, predecessor}, []string{"naming.lifecycle.*"}, true},
+		"the older check has not run": {[]string{successor}, []string{"other"}, true},
+	} {
+		var plan reports.Plan
+		for _, id := range c.planned {
+			plan.Checks = append(plan.Checks, reports.PlannedCheck{ID: id, Applies: true})
+		}
+
+		o := Options{Catalogue: 3157, Expectations: []reports.Expectation{{Check: c.known[0], Verdict: reports.Fail}}}
+		NewWithT(t).Expect(len(newChecks(o, plan)) > 0).To(Equal(c.isNew), name)
+	}
+}
+
+func TestPredecessorsExist(t *testing.T) {
+	for successor, older := range predecessors {
+		ids := []string{successor + ".v1"}
+		for _, requirement := range older {
+			ids = append(ids, requirement+".v1")
+		}
+		NewWithT(t).Expect(checkid.ExcuseNewer(3157, ids)).To(ConsistOf(HaveField("Check", ids[0])))
 	}
 }

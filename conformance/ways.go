@@ -48,9 +48,27 @@ func findWays(ctx context.Context, env environment, o Options, plan *engine.Plan
 	w.used = o.Baseline.file.Ways
 	w.options.Form = &w.used.Form
 	if len(w.used.Tried) > 0 { // a baseline up to release 0.8.0 has none
-		w.lost = w.used.LostIn(w.find(ctx, env))
+		found := w.find(ctx, env)
+		w.lost = slices.Concat(w.used.LostIn(found), w.absentIn(found))
 	}
 	return w
+}
+
+// absentIn returns the ways of the baseline whose API the server no longer has, or does not answer.
+func (w *runWays) absentIn(found api.Ways) (absent []api.Way) {
+	for _, way := range w.used.Tried {
+		isOfVersion := way.Name != api.Implicit && w.options.Allows(way.Task)
+		isAbsent := !found.Works(way.Task, way.Name) && found.Problem(way.Task, way.Name) == ""
+
+		// The loss of a write already stands for its read. And a server that has just started can be slow to show a configuration.
+		isWrite := way.Task != api.ListInstances && way.Task != api.ReadConfig
+
+		if way.Problem == "" && isOfVersion && isWrite && isAbsent {
+			way.Problem = "that API is not available, or has not answered"
+			absent = append(absent, way)
+		}
+	}
+	return absent
 }
 
 func (w *runWays) find(ctx context.Context, env environment) api.Ways {
@@ -67,7 +85,7 @@ func allowedWrites(env environment, o Options, plan *engine.Plan[*fixtures.Targe
 		if c.Applies && c.NotRun == "" {
 			labels = append(labels, c.Labels...)
 			hasSweep = hasSweep || (c.Area == sweep.Area && strings.HasPrefix(c.ID, "naming."))
-			hasNamespaces = hasNamespaces || strings.HasPrefix(c.ID, "namespace.") || strings.HasPrefix(c.ID, "config.")
+			hasNamespaces = hasNamespaces || strings.HasPrefix(c.ID, "namespace.")
 		}
 	}
 
@@ -100,19 +118,31 @@ var subjects = map[api.Task]string{
 	api.CreateNamespace: "namespace.created",
 }
 
-// lostWays returns a change for each way of the baseline that the tested build lacks again, after all its scenarios have ended. It
-// counts whatever the run has selected.
+// lostWays returns a change for each way of the baseline that the tested build lacks again, after all its scenarios have ended, and that
+// the old build still has. It counts whatever the run has selected.
 func (c *confirmation) lostWays(ctx context.Context) (changes []reports.Difference) {
 	w := c.options.ways
-	if len(w.lost) == 0 {
-		return nil
-	}
+	lost := slices.Clone(w.lost)
+	isConfirmed := true
 
-	lost := w.lost
-	c.newSide.open(ctx)
-	if c.newSide.err == nil {
-		again := w.findAndCleanUp(ctx, c.newSide)
-		lost = slices.DeleteFunc(slices.Clone(lost), func(way api.Way) bool { return again.Works(way.Task, way.Name) })
+	for _, s := range []*side{c.newSide, c.oldSide} {
+		if s == nil || len(lost) == 0 {
+			break
+		}
+
+		s.open(ctx)
+		if s.err != nil {
+			isConfirmed = false
+			break
+		}
+
+		again := w.findAndCleanUp(ctx, s)
+		lost = slices.DeleteFunc(lost, func(way api.Way) bool {
+			if s == c.oldSide {
+				return again.Problem(way.Task, way.Name) != ""
+			}
+			return again.Works(way.Task, way.Name)
+		})
 	}
 
 	for _, way := range lost {
@@ -120,6 +150,11 @@ func (c *confirmation) lostWays(ctx context.Context) (changes []reports.Differen
 			Case: fmt.Sprintf("way/%s.%s", way.Task, way.Name), Check: checkFor(way, c.log.Plan), Kind: reports.ChangedBehaviour,
 			Cause: "The server no longer lets a client " + ways.Describe(way), Detail: way.Problem, Value: "lost",
 		})
+	}
+
+	if !isConfirmed {
+		c.noteNotRepeated(changes)
+		return nil
 	}
 	return changes
 }

@@ -167,7 +167,7 @@ func TestBenchOfServerThatRefuses(t *testing.T) {
 	isWrite := func(r refserver.Request) bool { return strings.HasPrefix(r.Operation, "POST") }
 	server.Server().FailNext(1_000, isWrite, refserver.Failure{Status: 403, Message: "read only"})
 	r := run(t, "bench", "--target", server.Target().HTTP, "--grpc", server.Target().GRPC, "--rate", "200", patient)
-	r.check(t, reports.ExitTarget, "prepare the load over http: refused with code 403: read only")
+	r.check(t, reports.ExitTarget, "prepare the load over http: register an instance with POST /v1/ns/instance: refused with code 403: read only")
 }
 
 // TestBenchParts: two load generators send one plan, and their joined result has all requests.

@@ -141,7 +141,7 @@ requirements:
     id: naming.compat.content-type-optional
     description: The server should accept a write without a body that has no Content-Type, as the Python and Node clients send it.
     violation: A write without the header Content-Type is not understood
-    expected: the instance is registered, listed and deregistered
+    expected: the instance is registered, listed, renewed, updated and deregistered
     variants: [http]
     sources:
       - measured on 2.5.1 and 3.2.2
@@ -149,7 +149,7 @@ requirements:
   - id: naming.compat.client-headers-optional
     description: The server should accept a request whose headers do not name an official client.
     violation: A request without the User-Agent and the Request-Module of an official client is not understood
-    expected: the instance is registered, listed and deregistered
+    expected: the instance is registered, listed, renewed, updated and deregistered
     variants: [http]
     sources:
       - measured on 2.5.1 and 3.2.2

@@ -109,7 +109,8 @@ func (b *faultyBuild) starter(t *testing.T, check string) conformance.Build {
 
 		hasFault := b.every > 0 && (b.faultyStarts == 0 || b.starts <= b.faultyStarts)
 		target := behindFilter(t, *server, func(w http.ResponseWriter, r *http.Request) bool {
-			if !hasFault || !b.fault.isMet(server, r) || (b.requests.Add(1)-1)%b.every != 0 {
+			isUncounted := b.every > 1 && strings.Contains(r.URL.RawQuery, "tck-ways") // so the same cases meet the fault, whatever ways a run tries
+			if !hasFault || isUncounted || !b.fault.isMet(server, r) || (b.requests.Add(1)-1)%b.every != 0 {
 				return false
 			}
 			b.met.Add(1)

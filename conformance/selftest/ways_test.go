@@ -211,6 +211,9 @@ func TestALostWayIsAChangeWhateverIsSelected(t *testing.T) {
 	g.Expect(run.Exit).To(Equal(reports.ExitFailed))
 	g.Expect(causesOf(run)).To(ConsistOf("behaviour: The server no longer lets a client register and deregister over v2"))
 
+	run, _ = build{change: func(b *behaviour.Behaviour) { b.HTTP.ServesV2 = false }}.test(t, old, overGRPC, overV1)
+	g.Expect(causesOf(run)).To(ContainElement(ContainSubstring("register and deregister over v2")), "without all of v2")
+
 	// A new form would have hidden this change.
 	run, _ = build{change: mutated(t, "compat.namespace-needed")}.test(t, old, overGRPC, overV1)
 	g.Expect(run.Exit).To(Equal(reports.ExitFailed))

@@ -108,10 +108,17 @@ func (r Request) storesInstance() bool {
 
 func (r Request) parameter(name string) string { return cmp.Or(r.Query.Get(name), r.Form.Get(name)) }
 
-// withDefault sets a parameter that the request lacks. A request whose parameters are in its path or its body stays as it is written.
+// withDefault sets a parameter that the request lacks, beside its other parameters. A request whose parameters are in its path or
+// its body stays as it is written.
 func (r Request) withDefault(name, value string) Request {
 	if r.Query.Has(name) || r.Form.Has(name) || r.Body != "" || strings.Contains(r.Path, "?") {
 		return r
 	}
-	return r.With(name, value)
+	if len(r.Query) > 0 || len(r.Form) == 0 {
+		return r.With(name, value)
+	}
+
+	r.Form = maps.Clone(r.Form)
+	r.Form.Set(name, value)
+	return r
 }

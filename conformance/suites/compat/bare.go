@@ -19,14 +19,16 @@ type omission struct {
 	// requirement is also the name of the instance, and begins the names of the steps.
 	requirement string
 	from        func(api.Request) api.Request
+	// isHeader is true if the omission also applies to the requests for an instance that is registered.
+	isHeader bool
 }
 
 var omissions = []omission{
-	{"content-type-optional", withoutHeaders("Content-Type")},
-	{"client-headers-optional", withoutHeaders("User-Agent", "Request-Module")},
-	{"metadata-optional", func(r api.Request) api.Request { return r.Without("metadata") }},
-	{"namespace-optional", func(r api.Request) api.Request { return r.Without("namespaceId") }},
-	{"type-optional", func(r api.Request) api.Request { return r.Without("ephemeral") }},
+	{"content-type-optional", withoutHeaders("Content-Type"), true},
+	{"client-headers-optional", withoutHeaders("User-Agent", "Request-Module"), true},
+	{"metadata-optional", func(r api.Request) api.Request { return r.Without("metadata") }, false},
+	{"namespace-optional", func(r api.Request) api.Request { return r.Without("namespaceId") }, false},
+	{"type-optional", func(r api.Request) api.Request { return r.Without("ephemeral") }, false},
 }
 
 func withoutHeaders(names ...string) func(api.Request) api.Request {
@@ -87,12 +89,40 @@ func (o omission) send(s *client.Session, i api.Instance) {
 	registration := sendBare("register", s.API.Register(i))
 	s.AwaitVisible(until.RefusedOr(registration, until.Listed(s.List, i)))
 	s.List(o.requirement+".list", i.Service)
+
+	if o.isHeader && registration.Status == http.StatusOK {
+		for _, r := range upkeep {
+			// A route that the server lacks is the subject of other checks.
+			ordinary := s.Send(o.requirement+".ordinary-"+r.step, r.request(s.API, i))
+			if ordinary.Status == http.StatusOK {
+				sendBare(r.step, r.request(s.API, i))
+			}
+		}
+	}
+
 	sendBare("deregister", s.API.Deregister(i))
+}
+
+// upkeep has the requests between the registration and the deregistration of an instance.
+var upkeep = []struct {
+	step    string
+	request func(*api.Version, api.Instance) api.Request
+}{
+	{"bare-list", func(v *api.Version, i api.Instance) api.Request { return v.ListInstances(i.Service) }},
+	{"beat", func(v *api.Version, i api.Instance) api.Request { return v.Beat(i) }},
+	{"update", func(v *api.Version, i api.Instance) api.Request { return v.Update(i) }},
 }
 
 func (o omission) verify(g gomega.Gomega, h engine.History) {
 	g.Expect(h).To(match.HaveResponse(o.requirement + ".register").WithStatus(http.StatusOK))
 	g.Expect(h).To(match.HaveResponse(o.requirement+".list").ShowingOnly(h, o.requirement))
+
+	for _, r := range upkeep {
+		if _, wasSent := h.Named(o.requirement + "." + r.step).First(); wasSent {
+			g.Expect(h).To(match.HaveResponse(o.requirement + "." + r.step).WithStatus(http.StatusOK))
+		}
+	}
+
 	g.Expect(h).To(match.HaveResponse(o.requirement + ".deregister").WithStatus(http.StatusOK))
 }
 

@@ -37,6 +37,9 @@ func subscription(c official.Client) scenario {
 	if c.SeesEmptyLists {
 		finders = append(finders, learnsOf(c, lastGoes))
 	}
+	if c.API != api.GRPC {
+		finders = append(finders, official.InLast(consumer+".poll", asksInTime))
+	}
 
 	return scenario{
 		ID:          "compat.subscribe." + c.ID,
@@ -50,6 +53,15 @@ func subscription(c official.Client) scenario {
 // stayTime lets the instances grow older before they leave, because a server may notice only the changes of data that is new. It ends
 // before an instance without heartbeats turns unhealthy.
 const stayTime = 8 * time.Second
+
+// asksInTime leaves the task undecided if the real client would ask again much later than the scenario. Only pushes over UDP could then help.
+func asksInTime(h engine.History, list api.Answer) *match.Fault {
+	millis, _ := list.Content()["cacheMillis"].(float64)
+	if millis > float64(time.Minute.Milliseconds()) {
+		h.Decide(reports.Untestable, "prerequisite", "a cacheMillis of at most a minute is needed, because the client asks again only after that time")
+	}
+	return nil
+}
 
 func subscribe(s *client.Session, c official.Client) {
 	first := newInstance(s)

@@ -76,7 +76,7 @@ func (s *sender) prepareDeletion(config api.Config) *undo.Entry {
 	if version == api.GRPC {
 		version = f.usual()
 	}
-	return f.undoAtEnd("delete a configuration of a test", s.form, version.DeleteConfig(config))
+	return f.undoAtEnd("delete a configuration of a test", s.form, version, func(v *api.Version) api.Request { return v.DeleteConfig(config) })
 }
 
 // deleteOverGRPC uses the connection that has published: Nacos 3 by default lets anonymous clients publish over gRPC, but not delete over HTTP.

@@ -62,8 +62,12 @@ type requestsFor func(v *api.Version, name string) (creation, deletion api.Reque
 // findCreations tries each version of the API for administrators.
 func (f *finder) findCreations(ctx context.Context, task api.Task, item string, requests requestsFor) []api.Way {
 	tried := sideBySide(f.versions(forAdministrators), func(v *api.Version) []api.Way {
-		creation, deletion := requests(v, fmt.Sprintf("tck-ways-%s-%s", v.Name, f.id))
-		entry := f.undoAtEnd(fmt.Sprintf("delete a %s of a test", item), f.form, deletion)
+		name := fmt.Sprintf("tck-ways-%s-%s", v.Name, f.id)
+		creation, _ := requests(v, name)
+		entry := f.undoAtEnd(fmt.Sprintf("delete a %s of a test", item), f.form, v, func(v *api.Version) api.Request {
+			_, deletion := requests(v, name)
+			return deletion
+		})
 
 		s := f.newSender(ctx, v, f.form, "")
 		answer := s.write(ctx, creation)

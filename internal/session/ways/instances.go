@@ -165,13 +165,13 @@ func (s *sender) prepareCleanup(i api.Instance) (refused func(api.Answer)) {
 	} else if s.version == api.GRPC {
 		administration = api.V1
 	}
-	service := f.undoAtEnd("delete a service of a test", s.form, administration.DeleteService(i.Service))
+	service := f.undoAtEnd("delete a service of a test", s.form, administration, func(v *api.Version) api.Request { return v.DeleteService(i.Service) })
 
 	if s.version == api.GRPC { // the instance ends with its connection
 		return func(api.Answer) { service.Refused() }
 	}
 
-	instance := f.undoAtEnd("deregister an instance of a test", s.form, s.version.Deregister(i))
+	instance := f.undoAtEnd("deregister an instance of a test", s.form, s.version, func(v *api.Version) api.Request { return v.Deregister(i) })
 	return func(answer api.Answer) {
 		noteRefusal(service, answer)
 		noteRefusal(instance, answer)

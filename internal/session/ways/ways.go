@@ -32,6 +32,14 @@ type Options struct {
 	Form *api.Form
 }
 
+// Allows reports whether Find tries the versions of the API for a task.
+func (o Options) Allows(task api.Task) bool {
+	return map[api.Task]bool{
+		api.Register: o.Instances, api.ListInstances: o.Instances, api.Publish: o.Configs, api.ReadConfig: o.Configs,
+		api.CreateService: o.Services, api.CreateNamespace: o.Namespaces,
+	}[task]
+}
+
 // Find tries the ways with names of its own, and removes its data. What it cannot remove at once stays in Target.Undo. The caller stores the
 // result in Target.Ways.
 func Find(ctx context.Context, target *fixtures.Target, o Options) api.Ways {
@@ -96,9 +104,15 @@ func (f *finder) unserved(served []*api.Version, tasks ...api.Task) (tried []api
 func forClients(v *api.Version) string        { return v.Client }
 func forAdministrators(v *api.Version) string { return v.Admin }
 
-// undoAtEnd records a deletion. Call it before the write.
-func (f *finder) undoAtEnd(description string, form api.Form, deletion api.Request) *undo.Entry {
-	change := undo.NewChange(description, f.inForm(form, deletion))
+// undoAtEnd records a deletion. Call it before the write. A server can have the write of a version without its deletion, so the
+// deletion of the usual version is the alternative.
+func (f *finder) undoAtEnd(description string, form api.Form, v *api.Version, deletion func(*api.Version) api.Request) *undo.Entry {
+	var alternatives []api.Request
+	if v != f.usual() {
+		alternatives = append(alternatives, f.inForm(form, deletion(f.usual())))
+	}
+
+	change := undo.NewChange(description, f.inForm(form, deletion(v)), alternatives...)
 	change.Expires = change.Item == api.ServiceItem // a cluster can list its ephemeral instances for some minutes
 	entry, _ := f.target.Undo.Record(change)        // the entry also works without its file
 
