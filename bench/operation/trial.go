@@ -49,10 +49,11 @@ func Try(ctx context.Context, source fixtures.Source, name string, p Population,
 
 func tryOnce(ctx context.Context, source fixtures.Source, name string, p Population, timeout time.Duration) error {
 	s, operations, err := Open(ctx, source, []string{name}, p, 1, timeout)
-	defer s.Close()
 	if err != nil {
+		s.Close() // it removes what was prepared
 		return err
 	}
+	defer s.Close()
 
 	_, err = operations[0].Send(ctx, 0, plan.Arrival{})
 	return err
