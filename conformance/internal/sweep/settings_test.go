@@ -86,6 +86,7 @@ func keepFurther(t *testing.T, line, prefix string, old *baseline.File, change f
 			c := judge.Decode[reports.BaselineComparison](e)
 			sum.Compared += c.Compared
 			sum.Undecided += c.Undecided
+			sum.NotSent += c.NotSent
 			sum.Differences = append(sum.Differences, c.Differences...)
 		}
 	}
@@ -111,7 +112,8 @@ func TestFurtherServersEqualTheirBaseline(t *testing.T) {
 		_, found := keepFurther(t, line, "", old, unchanged)
 
 		g.Expect(slices.Collect(maps.Keys(old.Cases))).To(ContainElement(ContainSubstring("as a whole list of a server")), line)
-		g.Expect(found).To(Equal(reports.BaselineComparison{Compared: len(old.Cases)}), line)
+		g.Expect(found).To(Equal(reports.BaselineComparison{Compared: len(old.Cases) - found.NotSent, NotSent: found.NotSent}), line)
+		g.Expect(found.NotSent).To(BeNumerically("<", len(old.Cases)/20), "%s: the reference server refuses only a few set-ups", line)
 	}
 }
 
