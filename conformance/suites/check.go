@@ -76,7 +76,7 @@ func (c Check) NamedByViolation() Check {
 
 // diagnose finds the step at which the check went wrong.
 func (c Check) diagnose(f engine.Failure) (engine.Diagnosis, bool) {
-	if c.isNamedByViolation && f.Result.Verdict == reports.Fail {
+	if c.isNamedByViolation && f.Result.Verdict == reports.Fail && !cannotRead(f) {
 		return engine.Diagnosis{}, false
 	}
 	return match.Diagnose(f)
@@ -146,4 +146,11 @@ func RequireRecorded(h engine.History, step string) {
 	if _, isRecorded := h.Named(step).First(); !isRecorded {
 		h.ReportMissingStep(step)
 	}
+}
+
+// cannotRead reports whether a failure is due to the route or the form of a read, and so says nothing about the write before it.
+func cannotRead(f engine.Failure) bool {
+	found, _ := match.Diagnose(f)
+	d := found.Deviation
+	return d.Kind == reports.MissingProperty || (d.Kind == reports.MissingRoute && strings.HasPrefix(d.Route, http.MethodGet+" "))
 }
