@@ -18,7 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/plan"
 	"github.com/nacos-tck/nacos-tck/bench/record"
 	"github.com/nacos-tck/nacos-tck/bench/result"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 )
 
 // LongestPair is the default limit for a comparison that ends when its result is clear.

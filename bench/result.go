@@ -14,7 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/record"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 )
 
 // result assembles the figures and judges them. cause is the reason for an early end, nil for none.

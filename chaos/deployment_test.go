@@ -15,7 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"

@@ -17,7 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"

@@ -15,8 +15,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
 )

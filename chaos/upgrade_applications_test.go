@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"

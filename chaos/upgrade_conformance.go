@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/reports"
 )

@@ -8,8 +8,8 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"

@@ -12,9 +12,9 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"

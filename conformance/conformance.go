@@ -31,8 +31,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/suites/redo"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/selection"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/service"
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/checkid"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/mutants"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 )
 

@@ -16,7 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/auth"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/cluster"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/session/ways"
 	"github.com/nacos-tck/nacos-tck/reports"

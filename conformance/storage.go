@@ -7,7 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/config"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/redo"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"

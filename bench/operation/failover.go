@@ -8,7 +8,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/load"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 )
 
 var errNoClientsToMove = errors.New("expected clients at the node that is killed: leave out oneNode, and the operations that boot a node")

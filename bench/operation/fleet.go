@@ -17,7 +17,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/client"
 	"github.com/nacos-tck/nacos-tck/bench/result"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
 	"github.com/nacos-tck/nacos-tck/wire"

@@ -6,7 +6,7 @@ package preflight
 import (
 	"context"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
 )

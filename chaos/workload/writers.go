@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/reports"

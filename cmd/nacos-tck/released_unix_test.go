@@ -17,8 +17,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/clients"
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/checkid"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch/archive"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )

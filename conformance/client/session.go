@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"

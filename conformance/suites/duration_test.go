@@ -7,7 +7,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/heartbeat"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 )
 
 // TestDefaultRunIsShort limits how long a run without options takes.

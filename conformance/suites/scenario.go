@@ -9,7 +9,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"

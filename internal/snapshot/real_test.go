@@ -16,7 +16,7 @@ import (
 	_ "github.com/go-sql-driver/mysql"
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"

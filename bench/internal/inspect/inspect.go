@@ -4,7 +4,7 @@ package inspect
 import (
 	"github.com/prometheus/procfs"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 )
 

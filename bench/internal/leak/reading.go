@@ -12,7 +12,7 @@ import (
 	"github.com/prometheus/procfs"
 
 	"github.com/nacos-tck/nacos-tck/bench/internal/inspect"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 )
 
 // figure is one of the constants, or the name of a Java class. It can follow "keeps 1".

@@ -12,7 +12,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/internal/inspect"
 	"github.com/nacos-tck/nacos-tck/bench/result"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 )
 
 var errOldJava = errors.New("it needs Java 11 or later")

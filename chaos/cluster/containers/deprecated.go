@@ -7,8 +7,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/internal/launch/containers"
 	"github.com/nacos-tck/nacos-tck/internal/launch/docker"

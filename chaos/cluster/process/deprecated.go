@@ -9,8 +9,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 	"github.com/nacos-tck/nacos-tck/internal/launch/processes"

@@ -9,7 +9,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/served"

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/reports"

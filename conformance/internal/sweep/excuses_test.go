@@ -14,7 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"

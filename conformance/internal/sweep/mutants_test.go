@@ -17,7 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/wire/api"

@@ -22,7 +22,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 )

@@ -12,7 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
 )

@@ -7,7 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/exact"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 

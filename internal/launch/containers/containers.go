@@ -13,7 +13,7 @@ import (
 
 	"github.com/distribution/reference"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/internal/launch/docker"
 	"github.com/nacos-tck/nacos-tck/wire"

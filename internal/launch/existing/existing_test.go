@@ -14,10 +14,10 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch/existing"
 	"github.com/nacos-tck/nacos-tck/wire"
 )

@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/internal/launch/faults"
 	"github.com/nacos-tck/nacos-tck/refserver"

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch/kube/kubectl"
 	"github.com/nacos-tck/nacos-tck/internal/launch/kube/tunnel"
 	"github.com/nacos-tck/nacos-tck/internal/members"

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch/faults"
 	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 	"github.com/nacos-tck/nacos-tck/wire/api"

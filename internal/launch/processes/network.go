@@ -7,8 +7,8 @@ import (
 	"net"
 	"net/netip"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/internal/launch/faults"
 	"github.com/nacos-tck/nacos-tck/internal/launch/netswitch"

@@ -8,7 +8,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )

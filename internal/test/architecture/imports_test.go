@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -50,4 +51,14 @@ func dependencies(t *testing.T, packages ...string) []string {
 		t.Fatalf("list the dependencies: %v", err)
 	}
 	return strings.Fields(string(out))
+}
+
+// TestOnlyProgramsOfUsersImportThePublicFixtures keeps the reference server, which that package links, out of the other tests.
+func TestOnlyProgramsOfUsersImportThePublicFixtures(t *testing.T) {
+	eachFile(t, func(file string, source *ast.File) {
+		isOfUsers := isIn(file, "internal/test/compat") || strings.HasSuffix(file, "/deprecated_test.go")
+		if !isOfUsers && slices.Contains(imports(source), module+"/fixtures") {
+			t.Errorf("%s imports fixtures: import internal/fixtures", file)
+		}
+	})
 }

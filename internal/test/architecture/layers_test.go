@@ -37,17 +37,17 @@ var rules = slices.Concat(
 		},
 		{
 			says: "the reference server lies below the code that reaches servers",
-			from: []string{"refserver"}, never: slices.Concat(products, []string{"fixtures", "internal/launch"}),
+			from: []string{"refserver"}, never: slices.Concat(products, []string{"fixtures", "internal/fixtures", "internal/launch"}),
 		},
 		{
 			says: "reports and wire lie at the bottom",
-			from: []string{"reports", "wire"}, never: slices.Concat(products, []string{"fixtures", "refserver"}),
+			from: []string{"reports", "wire"}, never: slices.Concat(products, []string{"fixtures", "internal/fixtures", "refserver"}),
 		},
 		{
 			says: "to the products that test servers, the reference server is one more target",
 			from: ofServers, never: []string{"refserver"}, except: serverData,
 		},
-		{says: "the engine knows nothing about Nacos", from: []string{"conformance/engine"}, never: []string{"fixtures", "wire"}},
+		{says: "the engine knows nothing about Nacos", from: []string{"conformance/engine"}, never: []string{"fixtures", "internal/fixtures", "wire"}},
 		{
 			says:  "the sweep makes and judges its cases without the code that sends them",
 			from:  below("conformance/internal/sweep", "judge", "testcase", "view"),

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/internal/launch/dist"
 	"github.com/nacos-tck/nacos-tck/internal/launch/process"

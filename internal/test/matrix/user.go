@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"

@@ -6,7 +6,7 @@ import (
 
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/doctor"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"

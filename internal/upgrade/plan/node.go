@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/wire"

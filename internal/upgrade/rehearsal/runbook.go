@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan/trial"

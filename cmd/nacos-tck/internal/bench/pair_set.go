@@ -12,8 +12,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/internal/launch/dist"
 )

@@ -17,10 +17,10 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/reports"
 )

@@ -2,8 +2,8 @@ package client
 
 import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/checkid"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

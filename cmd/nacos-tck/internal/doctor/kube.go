@@ -12,7 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/doctor"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch/kube"
 	"github.com/nacos-tck/nacos-tck/internal/launch/kube/diagnosis"
 	"github.com/nacos-tck/nacos-tck/internal/launch/kube/kubectl"

@@ -9,7 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 )
 
 // RecordLogOfRequests runs alone, because other cases have values that a database must refuse.

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 )
 
 // Deployment has the facts about a server that decide which cases it may get.

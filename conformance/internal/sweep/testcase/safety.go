@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )

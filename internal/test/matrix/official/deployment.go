@@ -12,7 +12,7 @@ import (
 	"os"
 	"runtime"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch/dist"
 	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix"

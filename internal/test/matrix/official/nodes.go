@@ -19,7 +19,7 @@ import (
 	"github.com/magiconair/properties"
 	"golang.org/x/sync/errgroup"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/internal/launch/dist"
 	"github.com/nacos-tck/nacos-tck/internal/launch/process"
