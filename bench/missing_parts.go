@@ -31,6 +31,14 @@ type missingPart struct {
 	ofOld, ofNew error
 	// needs are the names that declare the operation as unsupported.
 	needs []string
+	// foundIn has the API and the sizes with which the operation was refused.
+	foundIn *scenario.Scenario
+}
+
+// holdsFor reports whether a scenario would be refused too. A server that refuses large data may well take smaller data.
+func (m missingPart) holdsFor(s *scenario.Scenario) bool {
+	configLength := func(s *scenario.Scenario) int { return cmp.Or(s.ConfigLength, scenario.DefaultConfigLength) }
+	return s.API == m.foundIn.API && s.MetadataLength >= m.foundIn.MetadataLength && configLength(s) >= configLength(m.foundIn)
 }
 
 // hasFailingOperation reports whether all requests of an operation have failed so far.
@@ -82,7 +90,7 @@ func findMissingParts(ctx context.Context, o Options, s *scenario.Scenario, sour
 
 		// A refusal by the new server is a loss only if the old server has shown that it can do the operation.
 		if old.refusal != nil || (next.refusal != nil && old.err == nil) {
-			missing = append(missing, missingPart{op.Name(), old.refusal, next.refusal, needsOf(op, s, sources[0])})
+			missing = append(missing, missingPart{op.Name(), old.refusal, next.refusal, needsOf(op, s, sources[0]), s})
 		}
 	}
 	return missing
@@ -105,7 +113,7 @@ func (o Options) declares(names []string) bool {
 func without(s *scenario.Scenario, missing []missingPart) *scenario.Scenario {
 	rest := *s
 	rest.Operations = slices.DeleteFunc(slices.Clone(s.Operations), func(o scenario.Operation) bool {
-		return slices.ContainsFunc(missing, func(m missingPart) bool { return m.operation == o.Name() })
+		return slices.ContainsFunc(missing, func(m missingPart) bool { return m.operation == o.Name() && m.holdsFor(s) })
 	})
 	return &rest
 }

@@ -101,6 +101,34 @@ func TestAMissingPartLeavesOnlyItsInvariantsUndecided(t *testing.T) {
 	}
 }
 
+func TestAServerWithOnlyGRPCGetsAVerdict(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	g := NewWithT(t)
+
+	restart, err := scenario.Find("restart")
+	g.Expect(err).To(Succeed())
+
+	noRoute := refserver.Failure{Status: http.StatusNotFound, Message: "404 page not found"}
+	onlyGRPC := refusing(`/v[12]/(ns|cs)/`, noRoute, forever)
+
+	run := simulate(t, onlyGRPC, restart[0])
+	g.Expect(run.Exit).To(Equal(reports.ExitInconclusive), console(run))
+
+	var parts []string
+	for _, missing := range chaos.Unsupported(run) {
+		parts = append(parts, missing.Feature)
+	}
+
+	g.Expect(parts).To(ContainElement(fixtures.HTTPv1))
+
+	declared := simulate(t, onlyGRPC, restart[0], declaring(parts...))
+	g.Expect(declared.Exit).To(Equal(reports.ExitExpected), console(declared))
+
+	withoutLists := refusing(`/v[12]/(ns|cs)/|^ServiceQueryRequest`, noRoute, forever)
+	g.Expect(simulate(t, withoutLists, restart[0], declaring(parts...)).Exit).To(Equal(reports.ExitFailed))
+}
+
 func TestNoPartCanBeMissingUnseen(t *testing.T) {
 	var needed []string
 	for _, i := range invariant.All() {

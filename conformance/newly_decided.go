@@ -4,8 +4,11 @@ import (
 	"context"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/session/ways"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -31,7 +34,9 @@ func tryEarlierSetUps(ctx context.Context, env environment, o Options) (s earlie
 	}
 
 	bare := runWays{options: ways.Options{Instances: o.ways.options.Instances, Form: new(api.BareForm)}}
-	s.areRefused = used.Form == api.FullForm || len(used.LostIn(bare.find(ctx, env))) > 0
+	tried := bare.find(ctx, env).Tried
+	failsOnlyBare := func(w api.Way) bool { return w.Problem != "" && used.Works(w.Task, w.Name) }
+	s.areRefused = used.Form == api.FullForm || slices.ContainsFunc(tried, failsOnlyBare)
 
 	usual := env.api().Name
 	s.areReplaced = slices.ContainsFunc(used.Tried, func(w api.Way) bool { return w.Problem != "" && (w.Name == usual || w.Name == api.Implicit) })
@@ -47,7 +52,7 @@ func newlyDecided(o Options, plan reports.Plan) (all []reports.Expectation) {
 			continue
 		}
 
-		excuse := reports.Expectation{Check: c.ID, Excuse: reports.ExcuseNewlyDecided, Reason: reports.ReasonNewlyDecided, MayPass: true}
+		excuse := excuseAsNewlyDecided(c.ID)
 		parts := o.ways.earlier.undecidedParts(c, earlier)
 
 		switch {
@@ -63,6 +68,53 @@ func newlyDecided(o Options, plan reports.Plan) (all []reports.Expectation) {
 		}
 	}
 	return all
+}
+
+// lastCatalogueWithOneWay is the catalogue of release 0.8.0.
+const lastCatalogueWithOneWay = 3157
+
+// newlySupported returns expectations for the checks that an earlier release has left out, because their set-ups needed an API that
+// the file declares as unsupported. The sweep may be nil.
+func newlySupported(o Options, plan *engine.Plan[*fixtures.Target], generated *sweep.Sweep) (all []reports.Expectation) {
+	if o.Baseline != nil || o.Catalogue == 0 || o.Catalogue > lastCatalogueWithOneWay {
+		return nil
+	}
+
+	isDeclared := func(feature string) bool { return o.Source.Feature(feature) == fixtures.DeclaredUnsupported }
+	setsUp := scenariosWithSetUp(o.Source.Target())
+
+	for _, c := range plan.Checks() {
+		var usual []string
+		switch {
+		case slices.ContainsFunc(c.Scenarios, func(id string) bool { return setsUp[id] }):
+			usual = []string{fixtures.HTTP}
+		case generated != nil:
+			usual = generated.UsualFeatures(c.ID)
+		}
+
+		avoided := slices.DeleteFunc(usual, func(feature string) bool { return slices.Contains(c.Features, feature) })
+		if slices.ContainsFunc(avoided, isDeclared) {
+			all = append(all, excuseAsNewlyDecided(c.ID))
+		}
+	}
+	return all
+}
+
+// scenariosWithSetUp returns the ids of the scenarios that make their data in any way that works.
+func scenariosWithSetUp(target *fixtures.Target) map[string]bool {
+	suites, _ := suitesFor(target) // the plan has returned the error
+
+	ids := map[string]bool{}
+	for _, suite := range suites {
+		for _, s := range suite.Scenarios {
+			ids[s.ID] = slices.Contains(s.Features, client.FeatureSetUp)
+		}
+	}
+	return ids
+}
+
+func excuseAsNewlyDecided(check string) reports.Expectation {
+	return reports.Expectation{Check: check, Excuse: reports.ExcuseNewlyDecided, Reason: reports.ReasonNewlyDecided, MayPass: true}
 }
 
 // undecidedParts returns the symptoms of a check that its entries say nothing about. The zero value stands for all.

@@ -233,9 +233,10 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 		o.Header.Statements = append(o.Header.Statements, o.Baseline.file.Statements(varyingOf(o))...)
 	}
 
+	expectations := slices.Concat(o.Expectations, excuses(o, defects), forEarlierFile(o, planned), newlySupported(o, plan, generated))
 	log, err := engine.Run(client.WithQueues(ctx), engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
-		Expectations: slices.Concat(o.Expectations, excuses(o, defects), forEarlierFile(o, planned)), Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
+		Expectations: expectations, Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
 		Doubt: o.Source.Target().Interruption, Confirm: confirmerFor(plainCtx, given), RestartAfterCrash: restarterFor(ctx, o, env),
 	})
 	return log, plan, err

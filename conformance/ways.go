@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
@@ -48,27 +49,9 @@ func findWays(ctx context.Context, env environment, o Options, plan *engine.Plan
 	w.used = o.Baseline.file.Ways
 	w.options.Form = &w.used.Form
 	if len(w.used.Tried) > 0 { // a baseline up to release 0.8.0 has none
-		found := w.find(ctx, env)
-		w.lost = slices.Concat(w.used.LostIn(found), w.absentIn(found))
+		w.lost = w.options.Lost(w.used, w.find(ctx, env))
 	}
 	return w
-}
-
-// absentIn returns the ways of the baseline whose API the server no longer has, or does not answer.
-func (w *runWays) absentIn(found api.Ways) (absent []api.Way) {
-	for _, way := range w.used.Tried {
-		isOfVersion := way.Name != api.Implicit && w.options.Allows(way.Task)
-		isAbsent := !found.Works(way.Task, way.Name) && found.Problem(way.Task, way.Name) == ""
-
-		// The loss of a write already stands for its read. And a server that has just started can be slow to show a configuration.
-		isWrite := way.Task != api.ListInstances && way.Task != api.ReadConfig
-
-		if way.Problem == "" && isOfVersion && isWrite && isAbsent {
-			way.Problem = "that API is not available, or has not answered"
-			absent = append(absent, way)
-		}
-	}
-	return absent
 }
 
 func (w *runWays) find(ctx context.Context, env environment) api.Ways {
@@ -104,7 +87,7 @@ func allowedWrites(env environment, o Options, plan *engine.Plan[*fixtures.Targe
 		Configs:    mode != "naming" && slices.Contains(labels, suites.LabelHistory),
 		Namespaces: hasNamespaces && slices.Contains(labels, suites.LabelHistory),
 
-		UnknownNamespace: hasNaming && hasSweep && env.IsDisposable(),
+		UnknownNamespace: hasNaming && env.IsDisposable(),
 	}
 }
 
@@ -163,7 +146,9 @@ func (w *runWays) findAndCleanUp(ctx context.Context, s *side) api.Ways {
 	cleaner := fixtures.NewCleaner(ctx, 0, s.source.Target().All()...)
 	defer func() { s.noteCleanup(cleaner.Finish()) }()
 
-	return w.find(ctx, newEnvironment(s.source, nil))
+	patient := *w
+	patient.options.ShowTime = client.LoadTime // the server may have just started
+	return patient.find(ctx, newEnvironment(s.source, nil))
 }
 
 // checkFor prefers the check for the version of the way.

@@ -80,7 +80,7 @@ func (w *Workload) persistentItem(name string, s api.Service) item {
 	i := w.newPersistent(s, 0)
 	return item{
 		Subject: history.Subject{Kind: history.PersistentInstances, Name: name}, key: i.Address(), value: valueOf(i),
-		write: []variants{register(i)}, remove: []variants{deleteService(s), deregister(i)}, read: listInstances(s),
+		write: []variants{register(i)}, remove: []variants{deleteService(s), deregister(i)}, read: w.listInstances(s),
 	}
 }
 

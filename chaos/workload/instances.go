@@ -109,7 +109,3 @@ func reading(request variants, parse func(body string) items) reader {
 		return found, a
 	}
 }
-
-func listInstances(s api.Service) reader {
-	return reading(inV1AndV3(func(v *api.Version) api.Request { return v.ListInstances(s) }), instancesIn)
-}

@@ -88,7 +88,7 @@ func (w *Workload) Version(ctx context.Context, node int) string {
 
 // Answers reports whether a node serves clients, or refuses them on purpose.
 func (w *Workload) Answers(ctx context.Context, node int) bool {
-	_, a := listInstances(w.service("persistent"))(ctx, w.nodes[node])
+	_, a := w.listInstances(w.service("persistent"))(ctx, w.nodes[node])
 	return a.outcome != history.Failed
 }
 

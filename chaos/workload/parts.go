@@ -89,6 +89,9 @@ func (w *Workload) findInstanceParts(ctx context.Context) error {
 		return nil
 	}
 
+	// The server is asked only here, because a node that is down has no feature.
+	w.listsOverGRPC = !w.Nodes[0].IsRelease && !w.has(fixtures.HTTP) && w.has(fixtures.GRPC)
+
 	for _, v := range []*api.Version{api.V1, api.V3, api.GRPC} {
 		isOfLine := slices.Contains(fixtures.LinesWith(v.Client), w.Nodes[0].Line)
 		switch support := w.server.Feature(v.Client); {
@@ -135,7 +138,7 @@ func (w *Workload) tryFractionalWeight(ctx context.Context, v *api.Version) {
 				isAccepted = register().outcome == history.OK
 			}
 
-			found, _ := listInstances(i.Service)(ctx, w.nodes[0])
+			found, _ := w.listInstances(i.Service)(ctx, w.nodes[0])
 			listed = found[i.Address()]
 			return listed != history.Absent
 		})

@@ -120,7 +120,7 @@ func (w *Workload) startManyProviders(ctx context.Context, g generation) {
 func (w *Workload) watchService(ctx context.Context, g generation) {
 	s := w.service(g.name)
 	w.removeAtEnd("a service", deleteService(s), expires)
-	w.watch(ctx, g.subject(), w.Period, listInstances(s))
+	w.watch(ctx, g.subject(), w.Period, w.listInstances(s))
 }
 
 func (w *Workload) newProvider(g generation, role string, node int) provider {

@@ -23,7 +23,7 @@ const (
 
 // watchRequests asks each node for a service and a configuration that do not exist.
 func (w *Workload) watchRequests(ctx context.Context) {
-	w.watch(ctx, history.Subject{Kind: history.Requests, Name: NamingRequests}, w.Period, listInstances(w.service("none")))
+	w.watch(ctx, history.Subject{Kind: history.Requests, Name: NamingRequests}, w.Period, w.listInstances(w.service("none")))
 	w.watch(ctx, history.Subject{Kind: history.Requests, Name: ConfigRequests}, w.durablePeriod(), w.readMissingConfig)
 	w.WatchGRPC()
 }

@@ -99,6 +99,10 @@ type Workload struct {
 	doomed context.Context
 	crash  context.CancelCauseFunc
 
+	// listsOverGRPC is true for a server without HTTP for clients. Its lists use the idle connections.
+	listsOverGRPC bool
+	idle          idleConnections
+
 	mu          sync.Mutex
 	address     uint32 // the number of the last one
 	disturbed   time.Time

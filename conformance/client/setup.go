@@ -150,7 +150,7 @@ func (s *Session) updateSettings(name string, service api.Service, settings map[
 }
 
 // PrepareNamespace is CreateNamespace for a scenario that only stores data in the namespace. Nacos also stores data in a namespace that
-// nobody has created, so a server that cannot create one gets no request.
+// does not exist, so a server that cannot create one gets no request.
 func (s *Session) PrepareNamespace(step, id string) {
 	version := s.API
 	if s.rehearsal == nil {
@@ -159,6 +159,19 @@ func (s *Session) PrepareNamespace(step, id string) {
 	if version != nil {
 		s.Over(version).CreateNamespace(step, id)
 	}
+}
+
+// OtherNamespace returns a unique namespace for instances. It creates the namespace only on a server that refuses instances otherwise.
+func (s *Session) OtherNamespace(stem string) string {
+	id := s.Name(stem)
+	if s.rehearsal != nil {
+		return id
+	}
+
+	if s.target.Ways.Choose(api.CreateNamespace, api.Implicit) != api.Implicit {
+		s.Administration().PrepareNamespace("create-namespace", id)
+	}
+	return id
 }
 
 // Publisher returns a client that publishes and deletes in a way that works. It prefers the HTTP API of the run.

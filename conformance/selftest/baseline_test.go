@@ -201,7 +201,13 @@ func TestBaselineKnowsTheFailuresOfScenarios(t *testing.T) {
 
 	withoutV1, _ := build{line: "3.2"}.test(t, good, check)
 	g.Expect(withoutV1.Exit).To(Equal(reports.ExitFailed))
-	g.Expect(causesOf(withoutV1)).To(ConsistOf("behaviour: A check that has passed no longer applies"))
+	g.Expect(causesOf(withoutV1)).To(ConsistOf(
+		"behaviour: A check that has passed no longer applies",
+		"behaviour: The server no longer lets a client register and deregister over v1",
+		"behaviour: The server no longer lets a client register and deregister over v2",
+		"behaviour: The server no longer lets a client publish over v1",
+		"behaviour: The server no longer lets a client publish over v2",
+	))
 }
 
 // TestARunningServerEqualsItsOwnBaseline also looks for secrets and for the data of others in the file.

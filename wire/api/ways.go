@@ -21,7 +21,7 @@ const Implicit = "implicit"
 // Way is one way to do a task, which a run has tried.
 type Way struct {
 	Task Task `json:"task"`
-	// Name is that of a Version, or Implicit.
+	// Name is the name of a Version, or Implicit.
 	Name string `json:"name"`
 	// Problem is empty if the way works. Otherwise it says what the server did: "POST /v1/ns/service answered 404".
 	Problem string `json:"problem,omitempty"`
@@ -71,15 +71,4 @@ func (w Ways) Version(task Task, usual *Version) *Version {
 		}
 	}
 	return nil
-}
-
-// LostIn returns the ways that work here, with the problems that they have on another server.
-func (w Ways) LostIn(other Ways) (lost []Way) {
-	for _, way := range w.Tried {
-		problem := other.Problem(way.Task, way.Name)
-		if way.Problem == "" && problem != "" {
-			lost = append(lost, Way{Task: way.Task, Name: way.Name, Problem: problem})
-		}
-	}
-	return lost
 }

@@ -60,7 +60,7 @@ func (s *Sweep) newCheck(example *testcase.Case) engine.Check {
 			reason = cmp.Or(reason, s.options.NoDatabase)
 		}
 
-		check.Features = cases[0].Features()
+		check.Features = s.deployment.FeaturesOf(cases[0])
 		if slices.ContainsFunc(cases[0].Requests(), func(s testcase.Step) bool { return s.Route.WritesConfig() }) {
 			check.Labels = append(check.Labels, "leaves:history")
 		}
@@ -69,6 +69,15 @@ func (s *Sweep) newCheck(example *testcase.Case) engine.Check {
 	check.Rule.NotApplicableReason = reason
 	check.Rule.Obstacle = obstacle
 	return check
+}
+
+// UsualFeatures returns the features that a check needs if its set-ups and reads are sent as for the recordings.
+func (s *Sweep) UsualFeatures(check string) []string {
+	cases := s.casesOf(check)
+	if len(cases) == 0 {
+		return nil
+	}
+	return cases[0].Features()
 }
 
 // reasonForNoCases is for a check without cases in this run.

@@ -124,6 +124,7 @@ func newSweep(o Options, standard *judge.Standard) *Sweep {
 	d := &testcase.Deployment{
 		Line: standard.Line, HasConsole: o.HasConsole, IsCluster: o.IsCluster, Settings: o.Settings,
 		IsStarted: o.IsStarted, MayLeaveData: o.MayLeaveData, HasOwnStorage: o.HasOwnStorage, Forbidden: o.Forbidden, Feature: o.Feature,
+		HasWays: o.Baseline == nil || len(o.Baseline.Ways.Tried) > 0,
 	}
 
 	oracle := &judge.Oracle{Standard: standard, Baseline: o.Baseline, Deployment: d, ToolVersion: o.ToolVersion}

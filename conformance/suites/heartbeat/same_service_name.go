@@ -22,7 +22,7 @@ func sameNames() scenario {
 		Run: func(s *client.Session) {
 			base := s.NewService("same-name")
 			group := s.Name("group")
-			namespace := s.Name("ns")
+			namespace := s.OtherNamespace("ns")
 			all := []api.Service{
 				base,
 				s.CleanUpAfter(api.Service{Group: group, Name: base.Name}),
@@ -36,7 +36,7 @@ func sameNames() scenario {
 			}
 			untilUnhealthyIn(s, i, all...)
 			s.Beat("beat", i)
-			i.Service = api.Service{Namespace: s.Name("other-ns"), Group: group, Name: base.Name}
+			i.Service = api.Service{Namespace: s.OtherNamespace("other-ns"), Group: group, Name: base.Name}
 			s.Beat("beat-nowhere", i)
 			s.WaitOutVisibilityLimit() // the other services must not change
 			for n, place := range all {

@@ -26,7 +26,7 @@ func oneAddress() scenario {
 		Run: func(s *client.Session) {
 			first := s.NewServiceIn(s.Name("ns"), "places")
 			group := s.Name("other-group")
-			namespace := s.Name("other-ns")
+			namespace := s.OtherNamespace("other-ns")
 			all := []api.Service{
 				first,
 				s.CleanUpAfter(api.Service{Namespace: first.Namespace, Group: group, Name: first.Name}),

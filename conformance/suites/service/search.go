@@ -18,7 +18,7 @@ import (
 
 // threeServices creates three services in a new namespace, and returns the first one with its instance. The others have none.
 func threeServices(s *client.Session) (api.Service, api.Instance) {
-	service := api.Service{Namespace: s.Name("namespace"), Group: s.Name("group")}
+	service := api.Service{Namespace: s.OtherNamespace("namespace"), Group: s.Name("group")}
 	var all []api.Service
 	next := func(name string) api.Service {
 		service.Name = s.Name(name)

@@ -122,7 +122,7 @@ func sameNames() scenario {
 		Run: func(s *client.Session) {
 			one := s.NewServiceIn("", "namesake")
 			group := s.CleanUpAfter(api.Service{Group: s.Name("other-group"), Name: one.Name})
-			namespace := s.CleanUpAfter(api.Service{Namespace: s.Name("namespace"), Group: one.Group, Name: one.Name})
+			namespace := s.CleanUpAfter(api.Service{Namespace: s.OtherNamespace("namespace"), Group: one.Group, Name: one.Name})
 			s.CreateService("create", one, map[string]string{"protectThreshold": "0.1"})
 			s.CreateService("create", group, map[string]string{"protectThreshold": "0.2"})
 			s.CreateService("create", namespace, map[string]string{"protectThreshold": "0.3"})

@@ -23,7 +23,8 @@ func (f *finder) findServices(ctx context.Context) []api.Way {
 
 // findNamespaces returns the ways to create a namespace.
 func (f *finder) findNamespaces(ctx context.Context) (tried []api.Way) {
-	if f.Namespaces {
+	refusal := f.refusalOfUnknownNamespace(ctx)
+	if f.Namespaces || refusal != "" {
 		tried = f.findCreations(ctx, api.CreateNamespace, "namespace", func(v *api.Version, name string) (creation, deletion api.Request) {
 			return v.CreateNamespace(name), v.DeleteNamespace(name)
 		})
@@ -32,10 +33,10 @@ func (f *finder) findNamespaces(ctx context.Context) (tried []api.Way) {
 	if !f.Namespaces && !f.UnknownNamespace {
 		return nil
 	}
-	return append(tried, api.Way{Task: api.CreateNamespace, Name: api.Implicit, Problem: f.refusalOfUnknownNamespace(ctx)})
+	return append(tried, api.Way{Task: api.CreateNamespace, Name: api.Implicit, Problem: refusal})
 }
 
-// refusalOfUnknownNamespace returns "" unless the server refuses an instance only because nobody has created its namespace.
+// refusalOfUnknownNamespace returns "" unless the server refuses an instance only because its namespace does not exist.
 func (f *finder) refusalOfUnknownNamespace(ctx context.Context) string {
 	v := f.usual()
 	if !f.UnknownNamespace || !f.instances.Works(api.Register, v.Name) {

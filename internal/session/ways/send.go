@@ -18,7 +18,7 @@ import (
 
 const (
 	answerTime = 10 * time.Second
-	// showTime is how long a read waits for an acknowledged write.
+	// showTime is the default of Options.ShowTime.
 	showTime = 5 * time.Second
 	// recoveryTime is how long a write is repeated while the server says that it is not ready.
 	recoveryTime = 3 * time.Second
@@ -100,7 +100,7 @@ func (s *sender) write(ctx context.Context, r api.Request) (answer api.Answer) {
 
 // await reads until an answer passes the test. It returns the last answer.
 func (s *sender) await(ctx context.Context, r api.Request, test func(api.Answer) bool) (answer api.Answer, hasPassed bool) {
-	poll.Until(ctx, showTime, pause, func() bool {
+	poll.Until(ctx, cmp.Or(s.finder.ShowTime, showTime), pause, func() bool {
 		answer = s.send(ctx, r)
 		hasPassed = test(answer)
 		return hasPassed || answer.IsForbidden()

@@ -10,6 +10,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
@@ -24,20 +25,15 @@ type Options struct {
 	// Instances allows ephemeral instances, Configs configurations, whose history stays, Services empty services, which a cluster keeps
 	// with Raft, and Namespaces namespaces.
 	Instances, Configs, Services, Namespaces bool
-	// UnknownNamespace allows an ephemeral instance in a namespace that nobody has created. Without it, that is assumed to work.
+	// UnknownNamespace allows an ephemeral instance in a namespace that does not exist, and namespaces if the server refuses that.
+	// Without it, such an instance is assumed to work.
 	UnknownNamespace bool
 	// Has reports whether the server has a feature; see fixtures.Features. Without it, Find tries Target.API, or else v1, and gRPC.
 	Has func(feature string) bool
 	// Form is the only form to try, for a run that must send the same requests as another one. It may be nil.
 	Form *api.Form
-}
-
-// Allows reports whether Find tries the versions of the API for a task.
-func (o Options) Allows(task api.Task) bool {
-	return map[api.Task]bool{
-		api.Register: o.Instances, api.ListInstances: o.Instances, api.Publish: o.Configs, api.ReadConfig: o.Configs,
-		api.CreateService: o.Services, api.CreateNamespace: o.Namespaces,
-	}[task]
+	// ShowTime is how long a read waits for an acknowledged write, by default 5 s.
+	ShowTime time.Duration
 }
 
 // Find tries the ways with names of its own, and removes its data. What it cannot remove at once stays in Target.Undo. The caller stores the

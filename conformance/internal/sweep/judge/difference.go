@@ -229,6 +229,15 @@ func wrongEffect(c *testcase.Case, found, nacos view.Observation) *Difference {
 	for i := range min(len(reads), len(found.Reads), len(nacos.Reads)) {
 		r := reads[i].Route
 		shown, expected := found.Reads[i], nacos.Reads[i]
+		if shown.IsOfOtherAPI {
+			r = testcase.OverGRPC(r)
+			if r == nil { // the read of details was not sent
+				continue
+			}
+
+			shown = shown.Items()
+			expected = expected.Items()
+		}
 
 		var d *Difference
 		switch {

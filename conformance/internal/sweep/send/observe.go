@@ -224,6 +224,10 @@ func (a *Attempt) readEffect(ctx context.Context, c *testcase.Case) {
 
 // readOne sends one of the reads that show the effect of a case.
 func (a *Attempt) readOne(ctx context.Context, c *testcase.Case, s testcase.Step, before baseline.Marks) (view.Answer, baseline.Answer, baseline.Marks) {
+	if a.goesWithout(s.Route) {
+		return a.readOverGRPC(ctx, c, s, before)
+	}
+
 	with := c.ForRequestAndReads.And(s.With)
 	answer := a.Send(ctx, s.Route, with)
 

@@ -2,6 +2,7 @@ package send
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
@@ -43,7 +44,7 @@ func (r *Run) RecordRestarts(ctx context.Context, items []testcase.StoredItem, s
 			many = r.storeMany(ctx)
 		}
 		if stage.written != "" {
-			copies = append(copies, r.store(ctx, items, stage.written)...)
+			copies = append(copies, r.store(ctx, items, stage.written, copies)...)
 		}
 		if err := engine.Restart(ctx, stage.restart); err != nil {
 			return engine.Untestable("a server that starts again is needed: %w", err)
@@ -67,12 +68,15 @@ func (r *Run) RecordRestarts(ctx context.Context, items []testcase.StoredItem, s
 }
 
 // store writes and reads one item of each kind. It tries again while a server that has just started refuses writes.
-func (r *Run) store(ctx context.Context, items []testcase.StoredItem, written string) (copies []*storedCopy) {
+// An item that was refused for all that time among the earlier copies gets one try, because its check has already failed.
+func (r *Run) store(ctx context.Context, items []testcase.StoredItem, written string, earlier []*storedCopy) (copies []*storedCopy) {
 	deadline := time.Now().Add(client.LoadTime)
 	for _, item := range items {
+		wasRefused := slices.ContainsFunc(earlier, func(c *storedCopy) bool { return c.item.Check == item.Check && c.event.Before.Blocked != "" })
+
 		a := r.NewAttempt(BriefWaits)
 		a.Create(ctx, item.Case.Given)
-		for a.Observed.Blocked != "" && a.Observed.Answer.Outcome != compare.NoRoute && time.Now().Before(deadline) && ctx.Err() == nil {
+		for !wasRefused && a.Observed.Blocked != "" && a.Observed.Answer.Outcome != compare.NoRoute && time.Now().Before(deadline) && ctx.Err() == nil {
 			poll.Sleep(ctx, time.Second)
 			a = r.NewAttempt(BriefWaits)
 			a.Create(ctx, item.Case.Given)

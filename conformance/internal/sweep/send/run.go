@@ -19,7 +19,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -34,8 +33,6 @@ const (
 	mostKeptCases = 640
 	// mostRequests is how many of them have a request on the server, so that the timed scenarios beside them are not disturbed.
 	mostRequests = 3
-	// raceChances is how many attempts one repetition of a race can have.
-	raceChances = 5
 )
 
 // Run sends the cases of one scenario to a server.
@@ -304,66 +301,6 @@ func (a *Attempt) attemptAll(ctx context.Context, cases []*testcase.Case, record
 		})
 	}
 	return nil
-}
-
-// attemptUntilDifferent is attemptOnce, but gives the repetition of a race several chances to differ again. It records the last attempt.
-func (a *Attempt) attemptUntilDifferent(ctx context.Context, c *testcase.Case, record func(*testcase.Case, *Attempt)) {
-	chances := 1
-	var inOrder [][]view.Answer
-	if c.Class == testcase.Racing && a.pace == LongWaits && c.InOrder == nil {
-		chances = raceChances
-		inOrder = a.effectsInOrder(ctx, c)
-	}
-
-	if a.run.TriesBothOrders {
-		differs := a.differsWithRivalFirst(ctx, c, record)
-		if differs {
-			return
-		}
-	}
-
-	for chances > 0 {
-		chances--
-		a.attemptOnce(ctx, c, func(c *testcase.Case, own *Attempt) {
-			isSame := func(reads []view.Answer) bool {
-				return slices.EqualFunc(reads, own.Observed.Reads, view.Answer.ShowsSameData)
-			}
-			own.Observed.IsAsInOrder = slices.ContainsFunc(inOrder, isSame)
-
-			if chances == 0 || own.Differs(c) {
-				chances = 0
-				record(c, own)
-			}
-		})
-	}
-}
-
-// differsWithRivalFirst sends a race without a delay in the order that it has only now and then. It records the attempt if that differs.
-func (a *Attempt) differsWithRivalFirst(ctx context.Context, c *testcase.Case, record func(*testcase.Case, *Attempt)) (differs bool) {
-	if c.Class != testcase.Racing || c.Delay > 0 || c.InOrder != nil {
-		return false
-	}
-
-	reversed := *c
-	reversed.InOrder = []testcase.Step{c.Rival, {Route: c.Route, With: c.ForRequestAndReads}}
-	a.attemptOnce(ctx, &reversed, func(_ *testcase.Case, own *Attempt) {
-		differs = own.Differs(c)
-		if differs {
-			record(c, own)
-		}
-	})
-	return differs
-}
-
-// effectsInOrder sends the requests of a race one after the other, in both orders, and returns the reads after each order.
-func (a *Attempt) effectsInOrder(ctx context.Context, c *testcase.Case) (all [][]view.Answer) {
-	request := testcase.Step{Route: c.Route, With: c.ForRequestAndReads}
-	for _, steps := range [][]testcase.Step{{request, c.Rival}, {c.Rival, request}} {
-		ordered := *c
-		ordered.InOrder = steps
-		a.attemptOnce(ctx, &ordered, func(_ *testcase.Case, own *Attempt) { all = append(all, own.Observed.Reads) })
-	}
-	return all
 }
 
 // attemptOnce makes an attempt at a case, beside the shared state that the receiver has created.

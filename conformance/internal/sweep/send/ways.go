@@ -2,12 +2,15 @@ package send
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -42,7 +45,7 @@ func (a *Attempt) chooseNamespace(area *description.Area) {
 func (a *Attempt) inWorkingWays(steps []testcase.Step) (working []testcase.Step) {
 	for _, s := range steps {
 		replacement, isReplaced := a.run.replacementOf(s, a.Variables)
-		if !isReplaced {
+		if !isReplaced && !a.goesWithout(s.Route) {
 			working = append(working, s)
 			continue
 		}
@@ -51,6 +54,27 @@ func (a *Attempt) inWorkingWays(steps []testcase.Step) (working []testcase.Step)
 		working = append(working, replacement...)
 	}
 	return working
+}
+
+// goesWithout reports whether the server lacks the API of a route, and the case of the attempt does not need it. The route may be nil.
+func (a *Attempt) goesWithout(r *description.Route) bool {
+	d := a.run.Deployment
+	if r == nil || r.Feature() == "" || a.errorsOf == nil || !d.MayAvoidHTTP(a.errorsOf) {
+		return false
+	}
+	return d.Feature(r.Feature()) != fixtures.Answered
+}
+
+// readOverGRPC is readOne for a server that lacks the API of the read.
+func (a *Attempt) readOverGRPC(ctx context.Context, c *testcase.Case, s testcase.Step, before baseline.Marks) (view.Answer, baseline.Answer, baseline.Marks) {
+	s.Route = testcase.OverGRPC(s.Route)
+	if s.Route == nil {
+		return view.Answer{Outcome: compare.NoRoute, IsOfOtherAPI: true}, baseline.Answer{}, nil
+	}
+
+	shown, whole, marks := a.readOne(ctx, c, s, before)
+	shown.IsOfOtherAPI = true
+	return shown, whole, marks
 }
 
 // replacementOf leaves a step alone that names its API, because such a state is about that API.

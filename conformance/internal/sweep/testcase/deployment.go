@@ -19,6 +19,8 @@ type Deployment struct {
 	IsStarted, MayLeaveData bool
 	// HasOwnStorage is true for a single server whose data ends with the run.
 	HasOwnStorage bool
+	// HasWays is false for a comparison with a baseline up to release 0.8.0, which had one way for each set-up.
+	HasWays bool
 	// Forbidden has the kinds of writes that would harm the server, each with the reason.
 	Forbidden map[string]string
 	// Feature reports whether the server has a feature. Only scenarios call it.

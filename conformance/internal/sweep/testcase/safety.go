@@ -102,7 +102,7 @@ func (c *Case) Features() (all []string) {
 
 // LacksFeatureOf reports whether a case needs a feature that the server lacks.
 func (d *Deployment) LacksFeatureOf(c *Case) bool {
-	return slices.ContainsFunc(c.Features(), func(name string) bool { return d.Feature(name) != fixtures.Answered })
+	return slices.ContainsFunc(d.FeaturesOf(c), func(name string) bool { return d.Feature(name) != fixtures.Answered })
 }
 
 // CanGet reports whether the server may get a case, and has the features for it.

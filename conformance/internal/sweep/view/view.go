@@ -18,6 +18,8 @@ import (
 type Answer struct {
 	Outcome compare.Outcome `json:"outcome"`
 	Facts   compare.Facts   `json:"facts,omitempty"`
+	// IsOfOtherAPI is true for a read that stands in for the recorded read. Only their Items can be compared.
+	IsOfOtherAPI bool `json:"otherAPI,omitempty"`
 }
 
 // Present is the value of a property that must only exist.
@@ -52,7 +54,7 @@ func (v Reader) Read(a api.Answer) Answer {
 				facts[name] = Present
 			}
 		}
-		return Answer{compare.Accepted, facts}
+		return Answer{Outcome: compare.Accepted, Facts: facts}
 	}
 
 	// The words with which a server acknowledges a write belong to the strict tier.
@@ -62,7 +64,7 @@ func (v Reader) Read(a api.Answer) Answer {
 	if code, _ := body["code"].(float64); code <= http.StatusOK {
 		delete(body, "code")
 	}
-	return Answer{compare.Accepted, compare.Flatten(body, compare.Rules{Entry: v.entry, Value: v.value})}
+	return Answer{Outcome: compare.Accepted, Facts: compare.Flatten(body, compare.Rules{Entry: v.entry, Value: v.value})}
 }
 
 // unzip returns the files of an archive as JSON, and any other body unchanged.
@@ -143,6 +145,25 @@ func (v Answer) HasData() bool {
 		}
 	}
 	return false
+}
+
+// Items returns what all versions of the API show alike: the entries of a list of instances, or the content of a configuration.
+func (v Answer) Items() Answer {
+	const list, content = "hosts", "content"
+
+	items := Answer{Outcome: v.Outcome, Facts: compare.Facts{list: ""}}
+	for path, value := range v.Facts {
+		_, entry, isOfEntry := strings.Cut(path, "[")
+
+		switch {
+		case isOfEntry:
+			items.Facts[list+"["+entry] = value
+		case value == "" || value == "null": // v1 serves the bare content, whose view cannot tell these two apart
+		case path == compare.WholeBody || compare.PropertyOf(path) == content:
+			items.Facts[content] = value
+		}
+	}
+	return items
 }
 
 // ShowsSameData does not count how a server says that it has no such item.
