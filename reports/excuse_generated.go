@@ -65,7 +65,7 @@ func (c CheckResult) IsLeftOpenByTarget() bool {
 }
 
 // IsMistimed reports whether a change has come, but outside its window.
-func (s Symptom) IsMistimed() bool { return s.Code == codeTooEarly || s.Code == codeTooLate }
+func (s Symptom) IsMistimed() bool { return s.Code == codeTooEarly || s.narrowestCode() == codeTooLate }
 
 // HasByChance reports whether another run of the same server may lack a symptom of the check. What follows a mistimed change can be
 // its consequence.

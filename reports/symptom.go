@@ -100,10 +100,10 @@ func (r Result) Observed() []Symptom {
 		return []Symptom{{Code: r.Code, Case: r.caseOfDeviation()}}
 	}
 
-	// A check reports its properties before the deviation is known.
+	// A check reports its properties and a late state before the deviation is known.
 	symptoms := slices.Clone(r.Symptoms)
 	for i, s := range symptoms {
-		if s.Property != "" {
+		if s.Property != "" || s.Cause == codeTooLate {
 			symptoms[i].Case = cmp.Or(s.Case, r.caseOfDeviation())
 		}
 	}

@@ -44,6 +44,8 @@ type verdict struct {
 	message string
 	// lacked is the name of a step or a fact that the scenario has not recorded.
 	lacked string
+	// beginsLate is true if the state of a failure with the code Gone has only come too late.
+	beginsLate bool
 }
 
 func (v verdict) missing(goal api.State) verdict { v.goal = goal; return v }
@@ -93,6 +95,9 @@ func (j *matcherBase) FailureMessage(actual any) string {
 	failure := j.decide(h)
 	if failure.lacked != "" {
 		h.ReportMissingStep(failure.lacked)
+	}
+	if failure.beginsLate {
+		h.ReportSymptoms([]reports.Symptom{{Code: failure.code, Cause: TooLate}})
 	}
 
 	return failure.code + ": " + failure.text

@@ -105,8 +105,10 @@ func (l *StateMatcher) decide(h engine.History) verdict {
 		checked++
 		if !l.is(s.state) && !l.passing(h, samples[i:]) {
 			h.AddEvidence(s.event)
-			return wrong(Gone, "%s was %s after %q, expected %s %s", who, observed(samples[:i+1], from), l.since, l.name, l.interval()).
+			failure := wrong(Gone, "%s was %s after %q, expected %s %s", who, observed(samples[:i+1], from), l.since, l.name, l.interval()).
 				expecting(l.name).showing(s.state)
+			failure.beginsLate = l.beginsLate(samples, i, from)
+			return failure
 		}
 	}
 	if checked == 0 && h.Tolerance() <= Grace && !l.uncertain(samples, from) {
@@ -117,6 +119,19 @@ func (l *StateMatcher) decide(h engine.History) verdict {
 		return unobserved(h, "the recording ends %s after %q, expected reads until %s", seconds(last), l.since, seconds(l.until))
 	}
 	return ok()
+}
+
+// beginsLate reports whether a state that waits for a timer has begun only after a wrong sample, and has then lasted. An instance
+// that is missing in between is lost, and not late.
+func (l *StateMatcher) beginsLate(samples []sample, wrongAt int, from reports.Event) bool {
+	first := slices.IndexFunc(samples, func(s sample) bool { return l.is(s.state) })
+	if l.from == 0 || first < wrongAt {
+		return false
+	}
+
+	isMissing := func(s sample) bool { return s.state == api.Absent }
+	hasEnded := func(s sample) bool { return !l.is(s.state) && (l.whole || s.event.Received-from.Sent <= l.until) }
+	return !slices.ContainsFunc(samples[wrongAt:first], isMissing) && !slices.ContainsFunc(samples[first:], hasEnded)
 }
 
 // period is the time in which the state must last.

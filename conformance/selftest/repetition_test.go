@@ -20,10 +20,12 @@ import (
 
 // serversByName have the defects that decide whether a failure runs again.
 var serversByName = map[string]func(*behaviour.Behaviour){
-	"correct":      func(*behaviour.Behaviour) {},
-	"late pushes":  func(b *behaviour.Behaviour) { b.Push.Delay = 2 * time.Second },
-	"no pushes":    func(b *behaviour.Behaviour) { b.Push.Delay = time.Hour },
-	"late removal": func(b *behaviour.Behaviour) { b.Heartbeat.DeleteTimeout = 40 * time.Second },
+	"correct":       func(*behaviour.Behaviour) {},
+	"late pushes":   func(b *behaviour.Behaviour) { b.Push.Delay = 2 * time.Second },
+	"no pushes":     func(b *behaviour.Behaviour) { b.Push.Delay = time.Hour },
+	"late removal":  func(b *behaviour.Behaviour) { b.Heartbeat.DeleteTimeout = 40 * time.Second },
+	"late health":   func(b *behaviour.Behaviour) { b.Heartbeat.Timeout = 23 * time.Second },
+	"early removal": func(b *behaviour.Behaviour) { b.Heartbeat.DeleteTimeout = 21 * time.Second },
 	"lost data": func(b *behaviour.Behaviour) {
 		b.Mutation.Rewrites = []behaviour.Rewrite{{When: `^POST \S*/ns/instance\?`, Old: `serviceName=`, New: `serviceName=other`}}
 	},
@@ -62,6 +64,7 @@ func TestARepetitionClearsOnlyFailuresAboutTime(t *testing.T) {
 	const (
 		pushed  = "naming.push.change-pushed.registration-udp"
 		removed = "naming.heartbeat.removed-after-delete-timeout.v1"
+		staying = "naming.heartbeat.listed-while-unhealthy.v1"
 		visible = "naming.lifecycle.registration-visible.v1-list"
 	)
 
@@ -83,6 +86,11 @@ func TestARepetitionClearsOnlyFailuresAboutTime(t *testing.T) {
 		{pushed, "no pushes", "correct", "correct", true, reports.ExitStale},
 		{removed, "correct", "late removal", "correct", true, reports.ExitExpected},
 		{removed, "correct", "lost data", "correct", false, reports.ExitFailed},
+		{staying, "correct", "late health", "correct", true, reports.ExitExpected},
+		{staying, "correct", "late health", "late health", true, reports.ExitFailed},
+		{staying, "correct", "early removal", "correct", false, reports.ExitFailed},
+		{staying, "late health", "correct", "correct", false, reports.ExitExpected},
+		{staying, "late health", "early removal", "correct", false, reports.ExitFailed},
 		{visible, "correct", "lost data", "correct", false, reports.ExitFailed},
 	}, 4) {
 		g := NewWithT(t)
