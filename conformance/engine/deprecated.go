@@ -40,3 +40,13 @@ func (h History) Cite(events ...reports.Event) { h.AddEvidence(events...) }
 //
 // Deprecated: use Evidence.
 func (h History) Cited() []reports.EventRef { return h.Evidence() }
+
+// NotSlow is the former name of SkippedAsSlow.
+//
+// Deprecated: use SkippedAsSlow.
+const NotSlow = SkippedAsSlow
+
+// NotDestructive is the former name of SkippedAsDestructive.
+//
+// Deprecated: use SkippedAsDestructive.
+const NotDestructive = SkippedAsDestructive

@@ -10,13 +10,13 @@ import (
 
 // Reason codes of checks that a plan skips.
 const (
-	NotSelected    = "selection"   // the user selected others
-	NotInTier      = "tier"        // its tier was not selected
-	NotSlow        = "slow"        // it needs a slow group, and those were not selected
-	NotDestructive = "destructive" // it changes the whole target, and that was not allowed
-	NotHarmless    = "harm"        // it makes a write that would harm this target
-	NotDefects     = "defects"     // it shows a known defect, and those were not asked for
-	NotInBudget    = "budget"      // its scenarios do not fit into the time given
+	NotSelected          = "selection"   // the user selected others
+	NotInTier            = "tier"        // its tier was not selected
+	SkippedAsSlow        = "slow"        // it needs a slow group, and those were not selected
+	SkippedAsDestructive = "destructive" // it changes the whole target, and that was not allowed
+	NotHarmless          = "harm"        // it makes a write that would harm this target
+	NotDefects           = "defects"     // it shows a known defect, and those were not asked for
+	NotInBudget          = "budget"      // its scenarios do not fit into the time given
 )
 
 // Plan contains the checks and scenarios of a run. NewPlan makes it.
@@ -106,14 +106,14 @@ func (p *Plan[E]) choose(timelines map[string]Scenario[E]) error {
 		for _, id := range c.Scenarios {
 			t := timelines[id]
 			if t.Group == Optional && !p.options.All {
-				c.skip(NotSlow, "its scenario is optional; --all runs it")
+				c.skip(SkippedAsSlow, "its scenario is optional; --all runs it")
 			}
 			runsBeside := p.options.Waits && t.Need == NeedsTime
 			if t.Group != "" && !p.options.All && !runsBeside {
-				c.skip(NotSlow, "it takes more than a minute; --all runs it")
+				c.skip(SkippedAsSlow, "it takes more than a minute; --all runs it")
 			}
 			if t.Class.ChangesWholeTarget() && !p.options.Destructive {
-				c.skip(NotDestructive, "changes the whole server; run it with --destructive, or on a server that nacos-tck starts")
+				c.skip(SkippedAsDestructive, "changes the whole server; run it with --destructive, or on a server that nacos-tck starts")
 			}
 			for _, write := range t.Writes {
 				if reason, isForbidden := p.options.Forbidden[write]; isForbidden && c.runs() {

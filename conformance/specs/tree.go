@@ -73,7 +73,7 @@ func report(r reports.Result) {
 // responding, it is not skipped, so that the specs fail.
 func isSkipped(r reports.Result) bool {
 	leftOut := []string{
-		engine.NotSelected, engine.NotInTier, engine.NotSlow, engine.NotDestructive, engine.NotHarmless, engine.NotDefects, engine.NotInBudget,
+		engine.NotSelected, engine.NotInTier, engine.SkippedAsSlow, engine.SkippedAsDestructive, engine.NotHarmless, engine.NotDefects, engine.NotInBudget,
 	}
 	return r.Verdict == reports.Inapplicable || r.Verdict == reports.Unsupported ||
 		r.Verdict == reports.NotRun && slices.Contains(leftOut, r.Code)

@@ -158,6 +158,13 @@ func (c *Cluster) Servers() *refserver.Cluster { return c.servers }
 // Nodes implements cluster.Cluster.
 func (c *Cluster) Nodes() []*fixtures.Target { return c.nodes }
 
+// supported lists the faults that work in this process, so that a new kind is refused and does not pass without an effect.
+// The workload makes the faults of clients.
+var supported = []cluster.Kind{
+	cluster.Kill, cluster.Stop, cluster.Erase, cluster.Pause, cluster.Remove, cluster.Upgrade,
+	cluster.Partition, cluster.Loss, cluster.Delay, cluster.Reset, cluster.HalfOpen,
+}
+
 // CanInject implements cluster.Cluster.
 func (c *Cluster) CanInject(f cluster.Fault) error {
 	if f.Kind.OfDatabase() {
@@ -166,7 +173,7 @@ func (c *Cluster) CanInject(f cluster.Fault) error {
 	if f.Kind == cluster.NewAddress {
 		return fmt.Errorf("the fault %s needs a network namespace for each server: use --dist", f.Kind)
 	}
-	if f.Port != "" || slices.Contains([]cluster.Kind{cluster.Throttle, cluster.FullDisk, cluster.FileLimit, cluster.ClockJump}, f.Kind) {
+	if f.Port != "" || !slices.Contains(supported, f.Kind) {
 		return fmt.Errorf("the %s needs servers in processes of their own: use --process", f)
 	}
 	c.mu.Lock()

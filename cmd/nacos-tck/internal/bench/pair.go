@@ -37,7 +37,7 @@ The default scenario is everyday. Without --duration and --turns, the test ends 
 above --max: after 20 seconds to 5 minutes of load. The figures are those of "nacos-tck bench compare", with --a as the old server.
 
 "all" runs a fixed set with every operation, small and large data, and authentication, and searches for leaks, in 10 to 20 minutes.
-It gives one verdict, and allows 10%. --rate is then that of the cheapest requests, and --duration that of all scenarios.
+It gives one verdict, and allows 10%. --rate then applies to the cheapest requests, and --duration is the total.
 
 Each server is a URL or a list of them, a distribution, an image with its tag, a shell command with {port}, or a release line of
 the reference server. The other flags apply to each server that can have them.
@@ -84,7 +84,7 @@ An API or an operation that only the second server lacks makes it worse, unless 
 	c.Flags().IntVar(&f.Workers, "workers", 0, "`number` of workers instead of a rate; they load one server after the other")
 	c.Flags().DurationVar(&f.Duration, "duration", 0, "`length` of the test; default: until the result is clear, or 2m with --turns")
 	c.Flags().IntVar(&turns, "turns", 40, "`number` of parts of a test with a fixed length, each of which compares the servers once")
-	c.Flags().StringVar(&most, "max", "", "largest `percentage` by which --b may be worse; default: rule out 5%, and fail from a clear 2%")
+	c.Flags().StringVar(&most, "max", "", "largest `percentage` by which --b may be worse; by default a proven 2% fails, and a pass proves less than 5%")
 	c.Flags().BoolVar(&leaks, "leaks", false, "let \"all\" search for leaks even on running servers, which it can exhaust; =false: on no server")
 	c.Flags().StringVar(&expectations, "expectations", "", "`file` that declares what the servers cannot do as unsupported")
 	c.Flags().IntSliceVar(&f.pids, "server-pid", nil, "`ids` of the processes of the running servers on this machine (Linux): 4711,4712")

@@ -64,7 +64,7 @@ func (f *Flags) Register(c *cobra.Command) {
 		flags.StringSliceVar(&s.Levels, "level", nil, "check only invariants of these `levels`: must, should")
 		flags.StringSliceVar(&s.Tiers, "tier", nil,
 			"check only invariants of these `tiers`: core, complete, strict (what released versions of Nacos do not keep); "+
-				"default: core,complete, and all of what --select or --label chooses")
+				"default: core,complete; with --select or --label, every tier")
 		flags.StringVar(&s.Labels, "label", "", "run only checks whose labels match an `expression` of Ginkgo, such as '!area:pause'")
 		flags.BoolVar(&s.Defects, "defects", false, "also fail for the known defects of an official release; see: nacos-tck list defects")
 		flags.Uint32Var(&f.seed, "seed", 0, "`number` that chooses lost packets and random faults; default: a random one")

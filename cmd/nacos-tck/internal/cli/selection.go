@@ -28,7 +28,7 @@ type SelectionFlags struct {
 func (f *SelectionFlags) Register(flags *pflag.FlagSet) {
 	flags.StringSliceVar(&f.IDs, "select", nil, "run only these areas, requirements or checks: `ids` or prefixes of them, separated by commas")
 	flags.StringSliceVar(&f.Levels, "level", nil, "run only requirements of these `levels`: must, should, may; separated by commas")
-	flags.StringSliceVar(&f.Tiers, "tier", nil, "run only requirements of these `tiers`, separated by commas: core (what clients depend on), complete (the other behaviour), strict (exact texts and formats); default: core,complete, and all of what --select or --label chooses")
+	flags.StringSliceVar(&f.Tiers, "tier", nil, "run only requirements of these `tiers`, separated by commas: core (what clients depend on), complete (the other behaviour), strict (exact texts and formats); default: core,complete; with --select or --label, every tier")
 	flags.StringVar(&f.Labels, "label", "", "run only checks whose labels match an `expression` of Ginkgo, such as 'transport:grpc && !time:slow'")
 	flags.BoolVar(&f.All, "all", false, "also run scenarios over one minute")
 	flags.BoolVar(&f.Destructive, "destructive", false,

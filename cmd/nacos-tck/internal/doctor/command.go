@@ -30,7 +30,7 @@ func New() *cobra.Command {
 		Long: `Find out why a client cannot connect to a server, or does not find a service or a configuration.
 
 It does what the client does: run it on the client's machine, with the client's address and account. It changes nothing.
-A problem is something that the server has shown, or that the files prove. What it cannot find out is a note.
+The server or the files prove each problem. A note is not proven, so check it by hand.
 The exit code is 1 if it finds a problem, otherwise 0. It lists what it has not examined.
 Where files cannot tell, "nacos-tck client watch" shows what a running application really asks for.`,
 		Example: `  nacos-tck doctor http://127.0.0.1:8848
