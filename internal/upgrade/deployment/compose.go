@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"net"
 	"os"
 	"path/filepath"
 	"slices"
@@ -34,21 +35,35 @@ type project struct {
 	variables map[string]string
 	// hasUnreadVariables is true for a file .env that exists, and could not be read.
 	hasUnreadVariables bool
+	// needsFileOptions is true if Compose would not find the files by itself.
+	needsFileOptions bool
+	// hasAddedLine is true for a file of the first format, which has got the key "services".
+	hasAddedLine bool
+
+	// awaited has the services whose health another service waits for, and published the outer ports of all services.
+	awaited   map[string]bool
+	published map[Address]int
 }
 
 type service struct {
-	Image       string
-	Build       *build
-	Profiles    []string
-	Environment any
-	Entrypoint  any
-	NetworkMode string   `json:"network_mode"`
-	VolumesFrom []string `json:"volumes_from"`
-	EnvFiles    []struct {
-		Path     string
-		Required any
+	Image               string
+	Build               *build
+	Profiles            []string
+	Environment         any
+	Entrypoint, Command any
+	Healthcheck         struct{ Test, Disable any }
+	DependsOn           map[string]struct{ Condition string } `json:"depends_on"`
+	ContainerName       any                                   `json:"container_name"`
+	NetworkMode         string                                `json:"network_mode"`
+	VolumesFrom         []string                              `json:"volumes_from"`
+	EnvFiles            []struct {
+		Path, Format string
+		Required     any
 	} `json:"env_file"`
-	Ports                     []struct{ Target, Published, Protocol any }
+	Ports []struct {
+		Target, Published, Protocol any
+		HostIP                      string `json:"host_ip"`
+	}
 	Volumes, Configs, Secrets []struct{ Type, Source, Target string }
 }
 
@@ -96,6 +111,32 @@ func (p *project) readListed(paths []string) ([]*Node, error) {
 	return p.servers(strings.Join(paths, " or "), files)
 }
 
+// defaultFile returns the name of the file that Compose finds in a folder, or "".
+func defaultFile(dir string) string {
+	for _, name := range composeNames {
+		if exists(dir, name) {
+			return name
+		}
+	}
+	return ""
+}
+
+// readMerged reads files as the options -f of Compose name them, and so without an override file.
+func readMerged(files []types.ConfigFile) ([]*Node, error) {
+	p, err := newProject(filepath.Dir(files[0].Filename))
+	if err != nil {
+		return nil, err
+	}
+	p.file = filepath.Base(files[0].Filename)
+	p.needsFileOptions = true
+
+	var names []string
+	for _, file := range files {
+		names = append(names, p.relative(file.Filename))
+	}
+	return p.servers(strings.Join(names, " or "), files)
+}
+
 // readDefaultCompose reads the files that Compose would take in a folder. It returns nothing if they have no server.
 func readDefaultCompose(dir string) ([]*Node, error) {
 	p, err := newProject(dir)
@@ -106,12 +147,12 @@ func readDefaultCompose(dir string) ([]*Node, error) {
 		return p.readListed(listed)
 	}
 
-	at := slices.IndexFunc(composeNames, func(name string) bool { return exists(dir, name) })
-	if at < 0 {
+	name := defaultFile(dir)
+	if name == "" {
 		return nil, nil
 	}
 
-	path := filepath.Join(dir, composeNames[at])
+	path := filepath.Join(dir, name)
 	text, err := readText(path, maxDefinition)
 	if err != nil || (!isCompose(text) && !firstFormat.MatchString(text)) {
 		return nil, err
@@ -131,7 +172,9 @@ func readCompose(path, text string) ([]*Node, error) {
 		return p.readListed(listed)
 	}
 
+	p.needsFileOptions = len(p.listedFiles()) > 0 || p.file != defaultFile(p.dir)
 	if !composeText.MatchString(text) && !strings.Contains(text, "services:") {
+		p.hasAddedLine = true
 		text = "services:\n " + strings.ReplaceAll(strings.TrimPrefix(text, "---"), "\n", "\n ")
 	}
 
@@ -157,21 +200,60 @@ func (p *project) servers(path string, files []types.ConfigFile) ([]*Node, error
 		return nil, syntaxError(path, "a Compose file", "docker compose config explains it", err)
 	}
 
+	p.index()
+
 	var active, inactive []*Node
 	chosen := strings.Split(p.variables["COMPOSE_PROFILES"], ",")
 	for _, name := range slices.Sorted(maps.Keys(p.Services)) {
+		n := p.container(name)
+		if !isOfficial(n.Image) && !n.looksLikeServer() {
+			continue
+		}
+
 		profiles := p.Services[name].Profiles
 		if len(profiles) == 0 || slices.ContainsFunc(profiles, func(each string) bool { return slices.Contains(chosen, each) }) {
-			active = append(active, p.container(name))
+			active = append(active, n)
 		} else {
-			inactive = append(inactive, p.container(name))
+			inactive = append(inactive, n)
 		}
 	}
 
-	if servers := serversAmong(active); len(servers) > 0 {
-		return servers, nil
+	if len(active) == 0 {
+		active = inactive
 	}
-	return serversAmong(inactive), nil
+
+	servers := serversAmong(active)
+	if len(servers) > 0 {
+		p.locate(servers, files)
+		p.nameFilesBeside(servers, files)
+	}
+	return servers, nil
+}
+
+// index collects what a service needs to know of the other services.
+func (p *project) index() {
+	p.awaited = map[string]bool{}
+	p.published = map[Address]int{}
+
+	for name, s := range p.Services {
+		for other, dependency := range s.DependsOn {
+			p.awaited[other] = p.awaited[other] || dependency.Condition == "service_healthy"
+		}
+		for _, port := range s.Ports {
+			p.published[Address{name, numberOf(port.Target)}] = numberOf(port.Published)
+			p.published[Address{textOf(s.ContainerName), numberOf(port.Target)}] = numberOf(port.Published)
+		}
+	}
+}
+
+// commandLine returns what the container runs in place of the image's script. That script ignores its arguments, so "command" counts only
+// with another entrypoint, which can be empty.
+func (s service) commandLine() string {
+	entrypoint := textOf(s.Entrypoint)
+	if s.Entrypoint == nil || onlyImageScript.MatchString(entrypoint) {
+		return ""
+	}
+	return strings.TrimSpace(entrypoint + " " + textOf(s.Command))
 }
 
 // ReadService reads a service in the output of "compose config".
@@ -287,9 +369,18 @@ func (p *project) container(name string) *Node {
 		p.readDockerfile(n, *s.Build)
 	}
 
+	n.Definition = Definition{Kind: ComposeService, Dir: p.dir, Container: textOf(s.ContainerName)}
+	n.SharesNetwork = s.NetworkMode != "" && s.NetworkMode != "bridge"
+	n.published = p.published
+
 	for _, file := range s.EnvFiles {
 		text, err := readText(file.Path, spring.MaxFile)
 		values := parseVariables(text, p.variables)
+		if file.Format == "raw" {
+			values = p.parseRawVariables(text)
+		}
+
+		n.userFiles[p.relative(file.Path)] = userFile{content: text}
 		n.addVariables(p.relative(file.Path), values)
 		n.hostFiles = append(n.hostFiles, file.Path)
 
@@ -301,7 +392,8 @@ func (p *project) container(name string) *Node {
 	}
 
 	n.addVariables(p.file, p.valuesOf(s.Environment))
-	n.runCommand(textOf(s.Entrypoint)) // the script ignores its arguments, so "command" alone has no effect
+	n.runCommand(s.commandLine())
+	n.Probes = p.healthCheck(n)
 
 	var shared []volume
 	for _, from := range s.VolumesFrom {
@@ -313,6 +405,9 @@ func (p *project) container(name string) *Node {
 
 	published := Exposure{Name: "the service " + name, Ports: map[int][]int{}}
 	for _, port := range s.Ports {
+		if port.HostIP != "" {
+			published.Interface = net.JoinHostPort(printable(port.HostIP), "")
+		}
 		if inner := numberOf(port.Target); port.Protocol != "udp" {
 			published.Ports[inner] = append(published.Ports[inner], numberOf(port.Published))
 		}
@@ -329,6 +424,7 @@ func (p *project) volumes(s service) (all []volume) {
 		if filepath.IsAbs(each.Source) {
 			v.source = "the mount of " + p.relative(each.Source)
 			v.hostPath = each.Source
+			v.shortPath = p.relative(each.Source)
 		}
 		all = append(all, v)
 	}
@@ -340,6 +436,7 @@ func (p *project) volumes(s service) (all []volume) {
 		}
 
 		v := volume{source: "the mount of " + printable(each.Source), target: each.Target, hostPath: definition.File}
+		v.isSecret = i >= len(s.Configs)
 		if definition.Content != "" {
 			v.files = map[string]string{"": definition.Content}
 		}

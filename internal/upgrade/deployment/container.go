@@ -35,10 +35,14 @@ var (
 	otherProgram = regexp.MustCompile(`(?i)(^|/)(mysql|mariadb|postgres|nginx|busybox|r-?nacos|nacos-mysql[\w-]*)([:@][^/]*)?$`)
 )
 
+func isOfficial(image string) bool {
+	return officialImage.MatchString(marker.ReplaceAllString(image, "/")) || officialImage.MatchString(image)
+}
+
 // serversAmong returns the containers with an official image, or else the containers that have the signs of a server.
 func serversAmong(containers []*Node) (servers []*Node) {
 	for _, n := range containers {
-		if officialImage.MatchString(marker.ReplaceAllString(n.Image, "/")) || officialImage.MatchString(n.Image) {
+		if isOfficial(n.Image) {
 			servers = append(servers, n)
 		}
 	}
@@ -51,6 +55,7 @@ func serversAmong(containers []*Node) (servers []*Node) {
 	for _, n := range containers {
 		if n.looksLikeServer() {
 			n.moreVariables = append(n.moreVariables, "the image of "+n.Name) // it can have settings built in
+			n.HasOwnStart = true
 			servers = append(servers, n)
 		}
 	}
@@ -58,9 +63,12 @@ func serversAmong(containers []*Node) (servers []*Node) {
 }
 
 func (n *Node) looksLikeServer() bool {
+	return n.hasSignsOfServer(slices.ContainsFunc(n.Exposures, func(e Exposure) bool { return e.Ports[8848] != nil }))
+}
+
+func (n *Node) hasSignsOfServer(hasPort bool) bool {
 	isNamed := strings.Contains(strings.ToLower(n.Name+n.Image), "nacos")
 	hasMode := n.Variables["MODE"].Text+n.Variables["NACOS_SERVERS"].Text != ""
-	hasPort := slices.ContainsFunc(n.Exposures, func(e Exposure) bool { return e.Ports[8848] != nil })
 
 	hasSigns := n.Variables["PREFER_HOST_MODE"].Text != "" || (isNamed && (hasMode || hasPort)) || (hasMode && hasPort)
 	return hasSigns && !otherProgram.MatchString(n.Image)
@@ -71,9 +79,13 @@ type volume struct {
 	// source names the volume for readers.
 	source, target string
 	// hostPath is the source on this machine. Otherwise, files has the contents by their paths below the target, if they are known.
-	hostPath  string
-	files     map[string]string
-	isLasting bool
+	hostPath            string
+	files               map[string]string
+	isLasting, isSecret bool
+	// isCopy is true for a COPY of a Dockerfile.
+	isCopy bool
+	// shortPath is hostPath as the user has written it.
+	shortPath string
 }
 
 // below returns the path of a file of the server in the volume, which is empty if the volume is that file.
@@ -122,6 +134,11 @@ func (n *Node) mount(volumes []volume) {
 		}
 		if has(upgrade.CustomProperties) && v.files == nil && !exists(v.hostPath) {
 			n.addUnknownFile(upgrade.CustomProperties, v.source)
+
+			// Many projects have copied this mount from the official examples, and never had the file.
+			if !filepath.IsLocal(v.shortPath) && !has(MainFile) {
+				n.UnreadCustom = v.source
+			}
 		}
 		n.copyFiles(v)
 
@@ -145,6 +162,8 @@ func (n *Node) mount(volumes []volume) {
 
 // copyFiles adds the files of a volume, and hides no other files.
 func (n *Node) copyFiles(v volume) {
+	n.hide(v)
+
 	for _, name := range v.names() {
 		rest, _ := v.below(name)
 		if content, isKnown := v.files[rest]; isKnown {
@@ -154,10 +173,17 @@ func (n *Node) copyFiles(v volume) {
 		} else {
 			n.addUnknownFile(name, v.source)
 		}
+
+		file := userFile{name: path.Base(name) + " in " + v.source, content: n.userFiles[name].content, isSecret: v.isSecret}
+		if v.shortPath != "" {
+			file.name = path.Join(v.shortPath, rest)
+		}
+		n.userFiles[name] = file
 	}
 
 	if _, replacesScript := v.below(imageScript); replacesScript {
 		n.moreVariables = append(n.moreVariables, "the start script in "+v.source)
+		n.HasOwnStart = true
 	}
 }
 
@@ -190,6 +216,7 @@ func (n *Node) runCommand(command string) {
 
 	source := "the command of " + n.Name
 	n.moreVariables = append(n.moreVariables, source)
+	n.HasOwnStart = true
 	n.addStartOptions(command)
 
 	for _, found := range shellAssignment.FindAllStringSubmatch(command, -1) {

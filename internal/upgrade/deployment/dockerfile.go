@@ -75,6 +75,7 @@ func (p *project) readDockerfile(n *Node, b build) {
 
 	if officialImage.MatchString(stage.Image) {
 		*n = *stage
+		n.IsBuilt = true
 		return
 	}
 	n.addUnknownFile(MainFile, "the image of "+n.Name)
@@ -113,5 +114,5 @@ func (p *project) copied(source, target string) volume {
 	if !isFolder && (path.Ext(target) == "" || path.Base(target) == "init.d") {
 		target = path.Join(target, filepath.Base(source))
 	}
-	return volume{source: "the copy of " + p.relative(source), target: target, hostPath: source}
+	return volume{source: "the copy of " + p.relative(source), target: target, hostPath: source, shortPath: p.relative(source), isCopy: true}
 }

@@ -59,6 +59,10 @@ func ReadFolder(dir string) (*Node, error) {
 	} else {
 		n.readStartScripts(dir)
 	}
+
+	if isDistribution(dir) {
+		n.Definition.Dir, _ = filepath.Abs(dir) // without it, a runbook has an example
+	}
 	return n, nil
 }
 

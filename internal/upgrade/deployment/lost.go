@@ -9,7 +9,10 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 )
 
-// LostVariables returns the variables that fill a vital setting of an old server, and whose absence changes such a setting of this server.
+// LostVariables returns the variables that an old server has, and that this server lacks although it needs them.
+//
+// An operator often starts the new server from another shell than the old server, and forgets a variable such as the password of the
+// database. Only the variables of vital settings count: settings.yaml marks the database, the login and the addresses as vital.
 func (s *Server) LostVariables(old *Server) []string {
 	var names []string
 	for _, property := range old.vitalNames() {
@@ -17,11 +20,11 @@ func (s *Server) LostVariables(old *Server) []string {
 	}
 	slices.Sort(names)
 
-	return slices.DeleteFunc(slices.Compact(names), func(name string) bool { return !s.misses(name, old) })
+	return slices.DeleteFunc(slices.Compact(names), func(name string) bool { return !s.needsVariable(name, old) })
 }
 
-// misses gives the server a variable of the old server, and looks for an effect. So a value may move into a file.
-func (s *Server) misses(variable string, old *Server) bool {
+// needsVariable reports whether restoring a variable of the old server changes a vital setting. It does not if the value is now in a file.
+func (s *Server) needsVariable(variable string, old *Server) bool {
 	if s.Node.Variables[variable].Text != "" || old.Node.Variables[variable].Text == "" {
 		return false
 	}
@@ -29,14 +32,15 @@ func (s *Server) misses(variable string, old *Server) bool {
 	n := *s.Node
 	n.Variables = maps.Clone(n.Variables)
 	n.Variables[variable] = old.Node.Variables[variable]
-	complete := n.At(s.Version)
+	restored := n.At(s.Version)
 
-	return slices.ContainsFunc(complete.vitalNames(), func(property string) bool {
+	return slices.ContainsFunc(restored.vitalNames(), func(property string) bool {
 		row, _ := upgrade.FindProperty(property)
 		reading, _ := row.In(s.Version)
-		differs := cmp.Or(s.Value(property).Text, reading.Default) != cmp.Or(complete.Value(property).Text, reading.Default)
+		differs := cmp.Or(s.Value(property).Text, reading.Default) != cmp.Or(restored.Value(property).Text, reading.Default)
 		isOverridden := row.OverriddenBy != "" && len(s.readNames(row.OverriddenBy)) > 0 && s.Value(row.OverriddenBy).Text != ""
 
+		// A difference does no harm if another property wins anyway. The rules for renamed properties report the other case.
 		return differs && !isOverridden && !row.Renamed.IsBetween(old.Version, s.Version)
 	})
 }

@@ -36,6 +36,9 @@ type object struct {
 			Spec     podSpec
 		}
 
+		Replicas any
+		Claims   []struct{ Metadata metadata } `yaml:"volumeClaimTemplates"`
+
 		Type      string
 		ClusterIP string `yaml:"clusterIP"`
 		Selector  map[string]any
@@ -55,7 +58,18 @@ type servicePort struct {
 	NodePort       string `yaml:"nodePort"`
 }
 
-type objects []object
+type objects []*object
+
+// with adds further objects, which replace the objects with their kind and name.
+func (all objects) with(more objects) objects {
+	key := func(o *object) [3]string { return [3]string{o.Kind, o.Metadata.Namespace, o.Metadata.Name} }
+
+	isReplaced := map[[3]string]bool{}
+	for _, o := range more {
+		isReplaced[key(o)] = true
+	}
+	return append(slices.DeleteFunc(all, func(o *object) bool { return isReplaced[key(o)] }), more...)
+}
 
 var (
 	workloadKinds = []string{"StatefulSet", "Deployment", "DaemonSet", "ReplicaSet", "ReplicationController", "DeploymentConfig", "Pod"}
@@ -69,6 +83,7 @@ func readManifest(path, text string) ([]*Node, error) {
 		return nil, err
 	}
 
+	var unread []string
 	entries, _ := os.ReadDir(filepath.Dir(path)) // what is missing then is named in the plan
 	for _, entry := range entries {
 		if !yamlName.MatchString(entry.Name()) || entry.Name() == filepath.Base(path) {
@@ -81,9 +96,16 @@ func readManifest(path, text string) ([]*Node, error) {
 		}
 		if more, err := parseObjects(entry.Name(), other); err == nil && len(more.nodes()) == 0 {
 			all = append(all, more...)
+		} else {
+			unread = append(unread, entry.Name())
 		}
 	}
-	return all.nodes(), nil
+
+	nodes := all.nodes()
+	for _, n := range nodes {
+		n.OtherFiles = append(n.OtherFiles, unread...)
+	}
+	return nodes, nil
 }
 
 func parseObjects(path, text string) (all objects, err error) {
@@ -101,8 +123,8 @@ func parseObjects(path, text string) (all objects, err error) {
 			continue
 		}
 
-		o := object{file: filepath.Base(path)}
-		if wrong := document.Decode(&o); wrong == nil {
+		o := &object{file: filepath.Base(path)}
+		if wrong := document.Decode(o); wrong == nil {
 			all = append(all, o)
 		} else if len(objects{o}.nodes()) > 0 { // any other object counts as missing
 			err = wrong
@@ -147,33 +169,47 @@ func dropRepeatedKeys(n *yaml.Node) {
 
 // nodes returns a node for each workload of Nacos.
 func (all objects) nodes() []*Node {
+	hasController := all.hasController()
+	hasOfficialImage := slices.ContainsFunc(all, func(o *object) bool {
+		containers := slices.Concat(o.Spec.Pod.Containers, o.Spec.Template.Spec.Containers)
+		return slices.ContainsFunc(containers, func(c podContainer) bool { return isOfficial(c.Image) })
+	})
+
 	var containers []*Node
 	for _, o := range all {
 		isReplica := len(o.Metadata.Owners) > 0 && (o.Kind == "Pod" || o.Kind == "ReplicaSet")
-		if !slices.Contains(workloadKinds, o.Kind) || (isReplica && all.hasController()) {
+		if !slices.Contains(workloadKinds, o.Kind) || (isReplica && hasController) {
 			continue
 		}
 
-		p := pod{spec: o.Spec.Template.Spec, labels: o.Spec.Template.Metadata.Labels, workload: o, objects: all.in(o.Metadata.Namespace)}
+		p := pod{spec: o.Spec.Template.Spec, labels: o.Spec.Template.Metadata.Labels, workload: *o}
 		if o.Kind == "Pod" {
 			p.spec = o.Spec.Pod
 			p.labels = o.Metadata.Labels
 		}
 
+		// Each container gets variables for all Services. So a model of each application would need memory with the square of their number.
 		for _, c := range p.spec.Containers {
-			containers = append(containers, p.container(c))
+			if hasOfficialImage && !isOfficial(c.Image) {
+				continue
+			}
+
+			p.objects = all.in(o.Metadata.Namespace)
+			if hasOfficialImage || p.looksLikeServer(c) {
+				containers = append(containers, p.container(c))
+			}
 		}
 	}
 	return serversAmong(containers)
 }
 
 func (all objects) hasController() bool {
-	return slices.ContainsFunc(all, func(o object) bool { return o.Kind == "StatefulSet" || o.Kind == "Deployment" })
+	return slices.ContainsFunc(all, func(o *object) bool { return o.Kind == "StatefulSet" || o.Kind == "Deployment" })
 }
 
 // in returns the objects that can be in a namespace. An object without a namespace gets that from kubectl.
 func (all objects) in(namespace string) objects {
-	return slices.DeleteFunc(slices.Clone(all), func(o object) bool {
+	return slices.DeleteFunc(slices.Clone(all), func(o *object) bool {
 		return namespace != "" && o.Metadata.Namespace != "" && o.Metadata.Namespace != namespace
 	})
 }
@@ -191,7 +227,8 @@ type referenced struct {
 	reference
 	source string
 	// data is nil if the object is missing.
-	data map[string]string
+	data     map[string]string
+	isSecret bool
 }
 
 // find follows the reference that is set.
@@ -201,11 +238,11 @@ func (all objects) find(configMap, secret *reference) referenced {
 		kind = "Secret"
 	}
 
-	r := referenced{reference: *cmp.Or(configMap, secret, &reference{})}
+	r := referenced{reference: *cmp.Or(configMap, secret, &reference{}), isSecret: configMap == nil}
 	name := r.Name + r.SecretName
 	r.source = "the " + kind + " " + name
 
-	at := slices.IndexFunc(all, func(o object) bool { return o.Kind == kind && o.Metadata.Name == name })
+	at := slices.IndexFunc(all, func(o *object) bool { return o.Kind == kind && o.Metadata.Name == name })
 	if at < 0 {
 		return r
 	}
@@ -227,7 +264,7 @@ func (all objects) find(configMap, secret *reference) referenced {
 }
 
 // hasAddress reports whether an object is a Service that forwards ports. The name of a headless Service leads to all ports of a pod.
-func (o object) hasAddress() bool {
+func (o *object) hasAddress() bool {
 	return o.Kind == "Service" && o.Spec.ClusterIP != "None" && o.Spec.Type != "ExternalName" && len(o.Spec.Ports) > 0
 }
 
@@ -289,6 +326,7 @@ func ReadPod(spec, name string, definitions []string, running *Node) (*Node, err
 		return nil, errors.New("expected the container " + strconv.Quote(name) + " in the StatefulSet, found none")
 	}
 
+	p.workload.Kind = "StatefulSet"
 	p.workload.Metadata.Name = name
 	p.running = running.Variables
 	return p.container(p.spec.Containers[at]), nil

@@ -25,6 +25,9 @@ const (
 type Node struct {
 	// Name is the name of the service or workload, and Image its image. Both are empty for a folder.
 	Name, Image string
+	Definition  Definition
+	// IsBuilt is true if Image is the base of a Dockerfile.
+	IsBuilt bool
 	// IsContainer is true if the start script of the official images turns the variables into a command line.
 	IsContainer bool
 	Variables   map[string]Variable
@@ -36,6 +39,15 @@ type Node struct {
 
 	// Exposures are the ways in which others reach the ports of a container.
 	Exposures []Exposure
+	Probes    []Probe
+	// SharesNetwork is true if another program can answer a probe, such as a second container of the pod.
+	SharesNetwork bool
+	// HasOwnStart is true for a container with another command, start script or image than the official ones.
+	HasOwnStart bool
+	// Hidden has what covers some files of the image, by their paths below the folder of the server.
+	Hidden map[string]Mount
+	// UnreadCustom names the source of init.d/custom.properties if that file is mounted from a place that could not be read.
+	UnreadCustom string
 	// LosesData and LosesRaftData are true for a container without a lasting volume for the files of Derby, and of Raft.
 	LosesData, LosesRaftData bool
 	// KeepsFilesAtStop is true if the data can be copied out of the stopped container.
@@ -47,7 +59,10 @@ type Node struct {
 	// OtherFiles may have settings, and were not read.
 	OtherFiles []string
 
-	files map[string]layer
+	files     map[string]layer
+	userFiles map[string]userFile
+	// published has the outer ports of all services of a Compose project.
+	published map[Address]int
 	// members is the text of membersFile.
 	members       string
 	hasPeerFinder bool
@@ -70,6 +85,8 @@ type Variable struct {
 	Text, File string
 	// IsImplicit is true if Kubernetes sets the variable for a Service.
 	IsImplicit bool
+	// isSecret is true for a value from a Secret.
+	isSecret bool
 }
 
 // Exposure is the published ports of a container, or the ports of a Service.
@@ -79,11 +96,16 @@ type Exposure struct {
 	Kind string
 	// Ports has the outer ports for each port of the container. An outer port of 0 is random, or not known.
 	Ports map[int][]int
+	// Interface is an address with a colon, if Compose publishes a port only there.
+	Interface string
 }
 
 // NewNode returns a node without settings.
 func NewNode() *Node {
-	return &Node{Variables: map[string]Variable{}, Folders: map[string]string{}, files: map[string]layer{}}
+	return &Node{
+		Variables: map[string]Variable{}, Folders: map[string]string{}, Hidden: map[string]Mount{},
+		files: map[string]layer{}, userFiles: map[string]userFile{},
+	}
 }
 
 // AddFile adds a file of settings with its path below the folder of the server. It replaces an earlier file with that path.
@@ -104,6 +126,7 @@ func (n *Node) AddFile(name, content string) error {
 	}
 
 	n.files[name] = l
+	n.userFiles[name] = userFile{name: name, content: text}
 	return nil
 }
 
@@ -170,4 +193,23 @@ var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")
 func decode(name, content string) (string, error) {
 	text, err := spring.Decode(name, []byte(content))
 	return lineEnds.Replace(text), err
+}
+
+// KnownImage returns the image, or "" if a part of its name is not known.
+func (n *Node) KnownImage() string {
+	if isUnknown(n.Image) {
+		return ""
+	}
+	return n.Image
+}
+
+var imageVersion = regexp.MustCompile(`^([^@]*):v?\d+(?:\.\d+){1,3}(-slim)?[^/]*$`)
+
+// ImageOf returns the image of another version in the same repository, or else the official image.
+func ImageOf(image, version string) string {
+	found := imageVersion.FindStringSubmatch(image)
+	if found == nil {
+		return "nacos/nacos-server:v" + version
+	}
+	return found[1] + ":v" + version + found[2]
 }

@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 )
 
 type podSpec struct {
@@ -29,6 +31,7 @@ type podVolume struct {
 	Object    projection `yaml:",inline"`
 	Projected struct{ Sources []projection }
 	EmptyDir  yaml.Node `yaml:"emptyDir"`
+	Ephemeral yaml.Node
 }
 
 type podContainer struct {
@@ -53,6 +56,19 @@ type podContainer struct {
 		ContainerPort string `yaml:"containerPort"`
 		HostPort      string `yaml:"hostPort"`
 	}
+
+	Startup   *podProbe `yaml:"startupProbe"`
+	Liveness  *podProbe `yaml:"livenessProbe"`
+	Readiness *podProbe `yaml:"readinessProbe"`
+
+	source *yaml.Node
+}
+
+// UnmarshalYAML keeps the tree of the container, which has its lines.
+func (c *podContainer) UnmarshalYAML(source *yaml.Node) error {
+	type fields podContainer
+	c.source = source
+	return source.Decode((*fields)(c))
 }
 
 type valueSource struct {
@@ -73,9 +89,26 @@ type pod struct {
 	running map[string]Variable
 }
 
+// looksLikeServer searches the Services only for a container that has other signs of a server.
+func (p pod) looksLikeServer(c podContainer) bool {
+	n := newContainer(p.workload.Metadata.Name, c.Image)
+	p.addVariables(n, c)
+	if !n.hasSignsOfServer(true) {
+		return false
+	}
+
+	n.Exposures = p.exposures(c)
+	return n.looksLikeServer()
+}
+
 func (p pod) container(c podContainer) *Node {
 	n := newContainer(p.workload.Metadata.Name, c.Image)
 	n.Exposures = p.exposures(c)
+	n.SharesNetwork = p.spec.HostNetwork || len(p.spec.Containers) > 1
+	n.Definition = Definition{
+		Kind: p.workload.Kind, Namespace: p.workload.Metadata.Namespace, Container: c.Name, Replicas: numberOf(p.workload.Spec.Replicas),
+		parts: []part{{p.workload.file, cmp.Or(c.source, &yaml.Node{})}},
+	}
 
 	if p.spec.EnableServiceLinks == nil || *p.spec.EnableServiceLinks {
 		p.addServiceLinks(n)
@@ -90,9 +123,13 @@ func (p pod) container(c podContainer) *Node {
 		volumes = append(volumes, p.volume(m.Name, m.Path, m.SubPath))
 	}
 	n.mount(volumes)
+	n.Probes = c.probes(n)
+	if p.running == nil { // otherwise the files of the running pod, which come later, can name any variable
+		n.dropUnusedLinks()
+	}
 
 	n.hasPeerFinder = slices.ContainsFunc(p.spec.InitContainers, func(each podContainer) bool { return strings.Contains(each.Image, "peer-finder") })
-	if slices.ContainsFunc(p.objects, func(o object) bool { return len(o.Patches)+len(o.StrategicPatches) > 0 }) {
+	if slices.ContainsFunc(p.objects, func(o *object) bool { return len(o.Patches)+len(o.StrategicPatches) > 0 }) {
 		n.moreVariables = append(n.moreVariables, "the patches of Kustomize")
 	}
 	return n
@@ -114,6 +151,43 @@ func (p pod) addServiceLinks(n *Node) {
 			n.Variables[prefix+ending] = Variable{Text: text, File: "the Service " + name, IsImplicit: true}
 		}
 	}
+}
+
+var placeholderName = regexp.MustCompile(`\$\{([\w.-]+)`)
+
+// dropUnusedLinks keeps only the variables of Services that are settings of Nacos, or that a placeholder names.
+func (n *Node) dropUnusedLinks() {
+	isUsed := map[string]bool{}
+	toVariable := strings.NewReplacer(".", "_", "-", "_")
+	use := func(names ...string) {
+		for _, name := range names {
+			isUsed[strings.ToUpper(toVariable.Replace(name))] = true
+		}
+	}
+	usePlaceholders := func(content string) {
+		for _, found := range placeholderName.FindAllStringSubmatch(content, -1) {
+			use(found[1])
+		}
+	}
+
+	for _, row := range upgrade.Settings() {
+		use(row.Name)
+		use(row.Variables...)
+	}
+	for _, file := range n.userFiles {
+		usePlaceholders(file.content)
+	}
+	for _, v := range n.Variables {
+		usePlaceholders(v.Text)
+	}
+
+	kept := map[string]Variable{} // a map keeps its size after deletions
+	for name, v := range n.Variables {
+		if !v.IsImplicit || isUsed[name] {
+			kept[name] = v
+		}
+	}
+	n.Variables = kept
 }
 
 var linkValue = regexp.MustCompile(`^(tcp|udp|sctp)://`)
@@ -148,19 +222,23 @@ func (p pod) addVariables(n *Node, c podContainer) {
 		}
 
 		for key, text := range found.data {
-			n.Variables[from.Prefix+key] = Variable{Text: text, File: found.source}
+			n.Variables[from.Prefix+key] = Variable{Text: text, File: found.source, isSecret: found.isSecret}
 		}
 	}
 
 	for _, each := range c.Env {
 		text := variableReference.ReplaceAllStringFunc(each.Value, n.expand)
 		isSet := true
+		isSecret := slices.ContainsFunc(variableReference.FindAllString(each.Value, -1), func(reference string) bool {
+			return n.Variables[strings.Trim(reference, "$()")].isSecret
+		})
 		if each.From != nil {
 			text, isSet = p.valueFrom(*each.From)
+			isSecret = each.From.Secret != nil
 		}
 
 		if isSet {
-			n.Variables[each.Name] = Variable{Text: text, File: p.workload.file}
+			n.Variables[each.Name] = Variable{Text: text, File: p.workload.file, isSecret: isSecret}
 		}
 	}
 }
@@ -202,16 +280,17 @@ func (n *Node) expand(reference string) string {
 	return unknown(cmp.Or(n.variablesDoubt(), "the variable "+name))
 }
 
-// volume knows the files of ConfigMaps and Secrets. A volume that the pod does not define is a claim of its StatefulSet.
+// volume knows the files of ConfigMaps and Secrets. A claim of a StatefulSet replaces a volume with the same name.
 func (p pod) volume(name, target, subPath string) volume {
 	v := volume{source: "the volume " + name, target: target, isLasting: true}
 	at := slices.IndexFunc(p.spec.Volumes, func(each podVolume) bool { return each.Name == name })
-	if at < 0 {
+	isClaim := slices.ContainsFunc(p.workload.Spec.Claims, func(claim struct{ Metadata metadata }) bool { return claim.Metadata.Name == name })
+	if at < 0 || isClaim {
 		return v
 	}
 
 	defined := p.spec.Volumes[at]
-	v.isLasting = defined.EmptyDir.IsZero()
+	v.isLasting = defined.EmptyDir.IsZero() && defined.Ephemeral.IsZero()
 
 	files := map[string]string{}
 	for _, each := range append([]projection{defined.Object}, defined.Projected.Sources...) {
@@ -221,6 +300,7 @@ func (p pod) volume(name, target, subPath string) volume {
 
 		found := p.objects.find(each.ConfigMap, each.Secret)
 		v.source = found.source
+		v.isSecret = v.isSecret || found.isSecret
 		if found.data == nil {
 			v.files = nil
 			return v

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/compose-spec/compose-go/v2/types"
+
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/spring"
@@ -51,6 +53,48 @@ func Read(path string) ([]*Node, error) {
 	return nil, folderErr
 }
 
+// ReadAll is Read for one path. It merges several Compose files as Compose does, and applies several manifests one after the other.
+func ReadAll(paths []string) (nodes []*Node, err error) {
+	if len(paths) == 1 {
+		return Read(paths[0])
+	}
+
+	const expected = "expected only Compose files or only manifests to merge"
+	var files []types.ConfigFile
+	var all objects
+
+	for _, path := range paths {
+		content, err := readText(path, maxDefinition)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", expected, err)
+		}
+
+		var more objects
+		switch {
+		case composePart.MatchString(content) && len(all) == 0:
+			path, err = filepath.Abs(path)
+			files = append(files, types.ConfigFile{Filename: path, Content: []byte(content)})
+		case manifestText.MatchString(content) && len(files) == 0:
+			more, err = parseObjects(path, content)
+			all = all.with(more)
+		default:
+			err = fmt.Errorf("%s, found %s: check it separately", expected, path)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+
+	nodes = all.nodes()
+	if len(files) > 0 {
+		nodes, err = readMerged(files)
+	}
+	if err == nil && len(nodes) == 0 {
+		err = noServerIn(strings.Join(paths, ", "))
+	}
+	return nodes, err
+}
+
 // unusedFiles returns the properties and variables of Nacos in a folder that no container gets. Their paths begin with a dot, which
 // tells them from the files inside a container.
 func unusedFiles(dir string, nodes []*Node) (names []string) {
@@ -90,6 +134,7 @@ func readText(path string, limit int64) (string, error) {
 var (
 	// composeText matches the keys at the top of YAML or JSON. firstFormat matches a service of a file without the key "services".
 	composeText    = regexp.MustCompile(`(?m)^(services|include)\s*:|\A\s*\{(?s:.*)"services"\s*:\s*\{`)
+	composePart    = regexp.MustCompile(composeText.String() + `|^(volumes|networks|configs|secrets)\s*:`)
 	firstFormat    = regexp.MustCompile(`(?m)^\s+image:.*nacos`)
 	hasServiceKeys = regexp.MustCompile(`(?m)^\s+(environment|env_file):`)
 	manifestText   = regexp.MustCompile(`(?m)^\s*(- )?kind\s*:\s*["']?[A-Z]|"kind"\s*:`)
@@ -126,9 +171,13 @@ func readFile(path string) (nodes []*Node, err error) {
 	}
 
 	if err == nil && len(nodes) == 0 {
-		err = fmt.Errorf("%s: expected a container of Nacos, such as nacos/nacos-server, found none: %s", path, renderAdvice)
+		err = noServerIn(path)
 	}
 	return nodes, err
+}
+
+func noServerIn(path string) error {
+	return fmt.Errorf("%s: expected a container of Nacos, such as nacos/nacos-server, found none: %s", path, renderAdvice)
 }
 
 const renderAdvice = "for a chart or an operator, name the output of helm template, or of kubectl get statefulset,configmap,service -o yaml"

@@ -23,6 +23,8 @@ type Value struct {
 	IsPartial bool
 	// Variables and Properties went into the text. Undefined has the placeholders whose values are not known.
 	Variables, Properties, Undefined []string
+	// Placeholders has the names of all placeholders in the text. Unfilled has the names without a value and a default.
+	Placeholders, Unfilled []string
 }
 
 // IsSet reports whether any source has the setting, even with an empty text.
@@ -122,6 +124,8 @@ func (s *Server) resolve(v Value) Value {
 	knowsVariables := (s.Node.IsContainer || s.Node.HasAllArguments) && len(s.Node.moreVariables) == 0
 
 	text, missing := spring.ResolveWith(func(name string) (string, bool) {
+		v.Placeholders = append(v.Placeholders, name)
+
 		other := s.find(name)
 		switch {
 		case other.Origin == FromVariable:
@@ -135,6 +139,7 @@ func (s *Server) resolve(v Value) Value {
 		return other.Text, other.IsSet()
 	}, v.Text)
 
+	v.Unfilled = missing
 	for _, name := range missing {
 		replacement := unknown(cmp.Or(s.Node.variablesDoubt(), "the variable "+name))
 		if s.find(name).IsSet() { // a circular reference
@@ -148,4 +153,19 @@ func (s *Server) resolve(v Value) Value {
 	v.IsPartial = source != ""
 	v.Doubt = cmp.Or(source, v.Doubt)
 	return v
+}
+
+// DecidingVariable returns the variable with which the user of a container sets a property, or "" if the user must edit the property.
+func (s *Server) DecidingVariable(property string) string {
+	v := s.Value(property)
+	row, _ := upgrade.FindProperty(property)
+	usual := row.VariableIn(s.Version)
+
+	switch {
+	case len(v.Variables) == 1:
+		return v.Variables[0]
+	case s.Node.IsContainer && slices.Contains(v.Placeholders, usual):
+		return usual
+	}
+	return ""
 }

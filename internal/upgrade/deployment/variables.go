@@ -70,6 +70,17 @@ func parseVariables(text string, project map[string]string) map[string]string {
 	return values
 }
 
+// parseRawVariables reads a file with "format: raw", in which quotes, comments after a value and dollar signs are part of the value.
+func (p *project) parseRawVariables(text string) map[string]string {
+	var entries []any
+	for line := range strings.SplitSeq(text, "\n") {
+		if entry := strings.TrimLeft(line, " \t"); entry != "" && entry[0] != '#' {
+			entries = append(entries, entry)
+		}
+	}
+	return p.valuesOf(entries)
+}
+
 var literalLine = regexp.MustCompile(`^(?:export\s+)?([\w.-]+)=(.*)$`)
 
 // parseLooseVariables is for a file whose reader is not known. docker run --env-file takes literally the lines that Compose refuses.

@@ -32,7 +32,8 @@ func TestRulesHaveTheReleasesOfTheirDefects(t *testing.T) {
 		for _, from := range release.All() {
 			for _, to := range release.All() {
 				u := transition{from: mustParse(t, from.Version), to: mustParse(t, to.Version)}
-				f, isFound := onlyDefect.examine(u)
+				f, causes := onlyDefect.examine(u)
+				isFound := len(causes) > 0
 
 				g.Expect(isFound).To(Equal(defect.Affects(u.from.String()) || defect.Affects(u.to.String())), "%s: %s to %s", r.ID, u.from, u.to)
 				if isFound {

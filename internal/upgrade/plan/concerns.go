@@ -3,6 +3,7 @@ package plan
 import (
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 )
 
@@ -33,22 +34,24 @@ func vitalOr(row upgrade.Setting, ofVital, ofOthers concern) concern {
 }
 
 // concernedSettings takes a concern, and a topic if the rule is only for that topic.
-func concernedSettings(u transition, names []string) (truth, string) {
+func concernedSettings(u transition, names []string) (all []cause) {
 	settings := u.settings
 	if u.Home == nil {
 		settings = u.likelyConcerns()
 	}
 
-	worst := no
-	var items []string
 	for _, s := range settings {
-		if s.matters != no && slices.Equal(s.ruleNames(), names) {
-			worst = max(worst, s.matters)
-			items = append(items, s.String())
+		if s.matters == no || !slices.Equal(s.ruleNames(), names) {
+			continue
 		}
-	}
 
-	return worst, ListItems(items)
+		c := cause{holds: s.matters, name: s.Name, evidence: plaintext.Cut(s.String(), 300), edits: u.editsFor(s)}
+		if s.concern == isRefused {
+			c.name = u.settingName(s.Name)
+		}
+		all = append(all, c)
+	}
+	return all
 }
 
 // ruleNames returns the names of the rule that reports the setting.
@@ -93,12 +96,12 @@ func (u transition) likelyConcerns() (all []Setting) {
 }
 
 // missingSecret leaves a secret that is set under its old name, but refused, to the rule for refused secrets.
-func missingSecret(u transition, names []string) (truth, string) {
+func missingSecret(u transition, names []string) []cause {
 	row, _ := upgrade.FindProperty(names[0])
 	isReported := slices.ContainsFunc(u.settings, func(s Setting) bool {
 		return s.topic == row.Topic && s.concern == isRefused && s.matters == yes
 	})
 	v := u.property(names...)
 
-	return v.judge(v.text == "" && !isReported, u.notSet(v.name))
+	return []cause{u.demand(v, v.text == "" && !isReported)}
 }

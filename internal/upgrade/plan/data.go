@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/reports/finding"
 )
 
 // These probes are for what the migration or the database of a release does to rows. A reference server has neither; package trial
@@ -156,6 +157,8 @@ func MetadataLimit(d Deployment, r Release) int {
 
 // AddFinding adds a finding at its step.
 func (p *Plan) AddFinding(f Finding) {
+	f.isProven = f.Level == finding.Problem
+
 	last := slices.IndexFunc(p.Findings, func(other Finding) bool { return other.Step > f.Step })
 	if last < 0 {
 		last = len(p.Findings)

@@ -18,11 +18,11 @@ func (u transition) judgeVariable(name string) Setting {
 		return unknownSetting(name, v.raw, v.file)
 	}
 
-	judge := func(u transition) Setting {
-		if next := row.Renamed; next.Old == upgrade.OldIsFatal && next.IsBetween(u.from.inTable(), u.to.inTable()) {
-			return verdict(Renamed, "its new name is %s", next.To).raises(hasFatalName, yes)
-		}
+	if s, isFatal := u.judgeFatalName(row, v); isFatal {
+		return s
+	}
 
+	judge := func(u transition) Setting {
 		return u.compare(row, u.use(old, u.from, v.raw), u.use(row, u.to, v.raw), v)
 	}
 
@@ -34,7 +34,12 @@ func (u transition) judgeVariable(name string) Setting {
 	s := judge(u)
 	used := u.property(row.Name)
 	isUsed := isRead && used.doubt == "" && used.raw == v.raw && v.raw != ""
-	if !isUsed || s.matters != yes {
+	isComplete := u.knowsAllSources() == yes
+
+	switch {
+	case isComplete && s.Verdict == Refused && !slices.Contains(u.after.Value(row.Name).Variables, name):
+		s = verdict(Unchanged, "no property takes its value")
+	case !isComplete && (!isUsed || s.matters != yes):
 		u.Home = nil // the container can have more variables, which decide whether the value is used
 		s = judge(u)
 		v.doubt = cmp.Or(v.doubt, "if the container uses it")
@@ -56,21 +61,24 @@ func (u transition) judgeVariables() (all []Setting) {
 }
 
 // missingVariables finds what the new image demands, whatever the properties say.
-func missingVariables(u transition, _ []string) (truth, string) {
+func missingVariables(u transition, _ []string) (all []cause) {
 	if u.Home == nil {
-		return no, ""
+		return nil
 	}
 
-	worst := no
-	var all []string
 	for _, variable := range u.after.MissingVariables() {
-		isMissing, evidence := u.valueOf(variable).judge(true, "is not set")
-		worst = max(worst, isMissing)
-		all = append(all, evidence)
-	}
+		wanted := u.wanted(variable.Name)
+		if row, _ := upgrade.FindVariable(variable.Name, u.to.inTable()); u.property(row.Name).text != "" {
+			wanted = valueOfOther(row.Name)
+		}
 
-	if len(u.before.MissingVariables()) > 0 {
-		return min(worst, maybe, truthOf(u.first)), strings.Join(all, "; ") + holdsForOldVersion
+		c := cause{name: variable.Name, edits: u.setVariable(variable.Name, wanted)}
+		c.holds, c.evidence = u.valueOf(variable).judge(true, "is not set")
+		if u.isSeenRunning() && len(u.before.MissingVariables()) > 0 {
+			c.holds = maybe
+			c.evidence += holdsForOldVersion
+		}
+		all = append(all, c)
 	}
-	return worst, strings.Join(all, "; ")
+	return all
 }

@@ -69,7 +69,13 @@ func (u transition) unresolved() (lines []string) {
 }
 
 // missingPlatform finds a cluster that has relied on MySQL as the only external database.
-func missingPlatform(u transition, _ []string) (truth, string) {
+func missingPlatform(u transition, _ []string) []cause {
+	c := cause{name: u.settingName(platformRemedy), edits: u.set(platformRemedy, deployment.MySQL)}
+	c.holds, c.evidence = u.lacksPlatform()
+	return []cause{c}
+}
+
+func (u transition) lacksPlatform() (truth, string) {
 	if u.Home == nil {
 		return min(maybe, u.cluster(), u.embedded().not(), truthOf(u.from.line() < pluginsSince)), platformRemedy + " " + noHome
 	}
@@ -80,7 +86,7 @@ func missingPlatform(u transition, _ []string) (truth, string) {
 		return no, ""
 	case storage.DependsOn != "" && !u.isRecheck:
 		return maybe, evidence + "; that depends on " + storage.DependsOn
-	case u.before.Facts.Storage.Value == deployment.Unnamed:
+	case u.before.Facts.Storage.Value == deployment.Unnamed && u.isSeenRunning():
 		return maybe, evidence + holdsForOldVersion
 	}
 	return yes, evidence
@@ -126,9 +132,9 @@ func changedFacts(u transition, _ []string) (truth, string) {
 }
 
 // dataWithoutVolume takes the case: Derby's files are lost at the "removal" of the container or at its "stop", or only those of "Raft".
-func dataWithoutVolume(u transition, names []string) (truth, string) {
+func dataWithoutVolume(u transition, names []string) []cause {
 	if u.Home == nil {
-		return no, ""
+		return nil
 	}
 
 	n := u.before.Node
@@ -138,27 +144,37 @@ func dataWithoutVolume(u transition, names []string) (truth, string) {
 		"Raft":    n.LosesRaftData && (!n.LosesData || u.embedded() == no),
 	}[names[0]])
 
-	doubt := n.UnknownVolumes
-	if u.before.Value("nacos.home").IsSet() || u.before.Variable("BASE_DIR").IsSet() {
-		doubt = "your own folder for the server"
+	const folder = "/home/nacos/data"
+	c := cause{holds: isLost, name: folder, evidence: "no lasting volume has " + folder}
+	c.edits = u.editKey(Add, "volumeMounts", folder, "- {name: <a persistent volume>, mountPath: "+folder+"}")
+	if n.Definition.Kind == deployment.ComposeService {
+		c.edits = u.editKey(Add, "volumes", folder, "- <a new folder or volume>:"+folder)
 	}
 
-	const evidence = "no lasting volume has /home/nacos/data"
-	if doubt != "" {
-		return min(isLost, maybe), evidence + "; that depends on " + doubt
+	if doubt := u.volumesDoubt(); doubt != "" {
+		c.holds = min(isLost, maybe)
+		c.evidence += "; that depends on " + doubt
 	}
-	return isLost, evidence
+	return []cause{c}
 }
 
 // include adds the findings of the plan for another server of the home. That plan has other stops if the servers differ in their mode.
 func (p *Plan) include(other Plan, name string) {
 	p.Unresolved = withNew(p.Unresolved, other.Unresolved)
 	p.NotExamined = withNew(p.NotExamined, other.NotExamined)
+	p.StartDependsOn = withNew(p.StartDependsOn, other.StartDependsOn)
+
+	stepWith := func(stop Release) int {
+		return slices.IndexFunc(p.Steps, func(s Step) bool { return !s.To.before(stop) })
+	}
+	for _, s := range other.Steps {
+		own := &p.Steps[stepWith(s.To)]
+		own.Edits = withEdits(own.Edits, s.Edits)
+	}
 
 	for _, f := range other.Findings {
 		if f.Step > 0 {
-			stop := other.Steps[f.Step-1].To
-			f.Step = 1 + slices.IndexFunc(p.Steps, func(s Step) bool { return !s.To.before(stop) })
+			f.Step = 1 + stepWith(other.Steps[f.Step-1].To)
 		}
 
 		at := slices.IndexFunc(p.Findings, func(own Finding) bool { return own.Step == f.Step && own.Title == f.Title && own.Level == f.Level })
@@ -167,6 +183,9 @@ func (p *Plan) include(other Plan, name string) {
 			p.AddFinding(f)
 		} else if !strings.HasPrefix(p.Findings[at].Evidence, f.Evidence) {
 			p.Findings[at].Evidence += "; " + name + ": " + f.Evidence
+			if f.Names != nil {
+				p.Findings[at].Names = new(withNew(p.Findings[at].names(), f.names()))
+			}
 		}
 	}
 }

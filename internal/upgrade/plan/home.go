@@ -43,8 +43,11 @@ const (
 )
 
 // ReadHome reads the directory of a node, a Compose file, a Kubernetes manifest, or a file with the variables of a container.
-func ReadHome(path string) (*Home, error) {
-	nodes, err := deployment.Read(path)
+func ReadHome(path string) (*Home, error) { return ReadHomes([]string{path}) }
+
+// ReadHomes is ReadHome that also merges several Compose files, or several manifests.
+func ReadHomes(paths []string) (*Home, error) {
+	nodes, err := deployment.ReadAll(paths)
 	if err != nil {
 		return nil, err
 	}

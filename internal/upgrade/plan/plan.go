@@ -55,6 +55,8 @@ type Plan struct {
 	Move string
 	// Unresolved names the sources that could not be read, and on which one of the five facts depends.
 	Unresolved []string
+	// StartDependsOn names what can stop a new server, and was not examined.
+	StartDependsOn []string
 	// Changes are the core requirements that the path changes, and Defects the known defects that it brings, the most important first.
 	// They are from the catalogue, which only the command can read.
 	Changes, Defects []Entry
@@ -64,6 +66,8 @@ type Plan struct {
 type Entry struct {
 	ID   string `json:"id"`
 	Text string `json:"text"`
+	// Summary is the sentence for the first screen.
+	Summary string `json:"-"`
 }
 
 // Step takes all nodes to the next release.
@@ -82,6 +86,8 @@ type Step struct {
 	SQL []string `json:"sql,omitempty"`
 	// Settings has a verdict on each setting in the files of the node, and the defaults that change.
 	Settings []Setting `json:"settings,omitempty"`
+	// Edits are the changes that the files of the user need for the step.
+	Edits []Edit `json:"edits,omitempty"`
 	// Old and New are what the two releases make of the settings of the first server. They are nil without a home.
 	Old *deployment.Facts `json:"old,omitempty"`
 	New *deployment.Facts `json:"new,omitempty"`
@@ -99,6 +105,17 @@ type Finding struct {
 	IsUncertain bool `json:"uncertain,omitempty"`
 	// Items has all items of a finding of package trial. The evidence has only the first ones. The pointer keeps findings comparable.
 	Items *[]string `json:"items,omitempty"`
+	// Consequence is what happens if the finding holds.
+	Consequence Consequence `json:"consequence"`
+	// Names has the variables, properties, tables or files that the finding is about.
+	Names *[]string `json:"names,omitempty"`
+
+	summary string
+	// isProven is true for a problem, also after a runbook has made a step of it.
+	isProven bool
+	// lacksHome is true for a note about settings, if no settings were read.
+	lacksHome bool
+	hasEdits  bool
 }
 
 // Check returns the findings of the plan between the newest releases of two lines.
@@ -130,6 +147,7 @@ func NewPlan(d Deployment, from, to Release) Plan {
 // plan divides the whole way of one server into steps.
 func (u transition) plan() Plan {
 	p := Plan{Findings: []Finding{}, Unresolved: u.unresolved()}
+	u.demanded = map[string]bool{}
 	whole := u
 
 	for _, stop := range known().Stops {
@@ -169,21 +187,60 @@ type transition struct {
 	variables map[string]bool
 	// corrected has the properties for which an earlier step has demanded another value.
 	corrected map[string]bool
+	// demanded has the title and the name of each cause that has stopped the server of an earlier step, and counts as removed.
+	demanded map[string]bool
 	// settings are the verdicts of this step.
 	settings []Setting
 }
 
-func (p *Plan) addFinding(r rule, u transition, step int) {
-	f, found := r.examine(u)
-	if !found {
-		return
+// addFinding returns the edits for the causes that are certain.
+func (p *Plan) addFinding(r rule, u transition, step int) (edits []Edit) {
+	found, causes := r.examine(u)
+	if len(causes) == 0 {
+		return nil
 	}
 
-	// A runbook leaves out the steps for what is not certain, and has no statements for another database than MySQL.
-	isCertain := f.Level == cmp.Or(r.Level, finding.Problem)
+	f := Finding{Finding: found, Step: step, Source: r.Source, Consequence: r.Consequence, summary: r.Summary}
+	f.IsUncertain = f.Level != cmp.Or(r.Level, finding.Problem)
+	f.isProven = f.Level == finding.Problem
+	f.lacksHome = u.Home == nil && slices.Contains(settingsProbes, r.Probe)
+	if !slices.ContainsFunc(causes, func(c cause) bool { return !c.failsLater }) {
+		f.Consequence = BreaksClients
+	}
+
+	// A runbook leaves out the steps for what is not certain, and has no statements for another database than MySQL. It never writes to
+	// the definition of a container, so it cannot make that definition start.
 	hasStatements := r.Probe == schemaProbe && len(u.statements()) > 0
-	isSolved := step == 0 || (isCertain && r.Runbook) || hasStatements
-	p.Findings = append(p.Findings, Finding{Finding: f, Step: step, Source: r.Source, IsSolvedByRunbook: isSolved, IsUncertain: !isCertain})
+	needsUser := u.isDefined() && f.Consequence == DoesNotStart
+	f.IsSolvedByRunbook = step == 0 || hasStatements || (!f.IsUncertain && r.Runbook && !needsUser)
+
+	var names []string
+	for _, c := range causes {
+		name := cmp.Or(c.name, r.About)
+		if name != "" && (c.holds == yes || f.IsUncertain) {
+			names = withNew(names, []string{name})
+			f.Names = &names
+		}
+		if c.holds == yes {
+			edits = append(edits, c.edits...)
+		}
+
+		switch {
+		case f.Consequence != DoesNotStart || f.lacksHome || c.failsLater:
+		case !f.isProven || c.holds != yes:
+			p.StartDependsOn = withNew(p.StartDependsOn, []string{name})
+		case c.name != "" && u.demanded != nil && r.Probe != schemaProbe:
+			u.demanded[r.Title+c.name] = true
+		}
+	}
+
+	for i := range edits {
+		edits[i].IsAutomatic = r.Runbook && !u.after.Node.IsContainer && !slices.Contains(demandingProbes, r.Probe)
+	}
+	f.hasEdits = len(edits) > 0
+
+	p.Findings = append(p.Findings, f)
+	return edits
 }
 
 func (p *Plan) addStep(u transition) {
@@ -203,10 +260,13 @@ func (p *Plan) addStep(u transition) {
 		s.Rehearsals = append(s.Rehearsals, tried.String())
 		s.Rehearsed = s.Rehearsed || (tried.From == u.from && tried.To == u.to && u.meets(tried.Setup) != no)
 	}
-	p.Steps = append(p.Steps, s)
+
+	s.Edits = append(u.editImage(), u.editOptions()...)
+	p.StartDependsOn = withNew(p.StartDependsOn, u.unexaminedForStart())
 	for _, r := range k.Rules {
-		p.addFinding(r, u, len(p.Steps))
+		s.Edits = withEdits(s.Edits, p.addFinding(r, u, len(p.Steps)+1))
 	}
+	p.Steps = append(p.Steps, s)
 }
 
 func (u transition) todo(actions []rule) (texts []string) {
@@ -254,7 +314,7 @@ func (u transition) notExamined() (list []string) {
 	add(u.Schema == nil && u.embedded() != yes, "the tables of an external database: name the output of mysqldump --no-data with --schema")
 	add(len(u.variables) > 0, "the values of %s", strings.Join(slices.Sorted(maps.Keys(u.variables)), ", "))
 	add(known().Newest.before(u.to), "what has changed after Nacos %s", known().Newest)
-	isDefined := u.Home != nil && u.before.Node.Name != ""
+	isDefined := u.isDefined()
 	add(isDefined, "the contents of the image, and what your shell or your tools change in its definition")
 	add(!isDefined, "the environment and the command line of the servers, which override their properties")
 

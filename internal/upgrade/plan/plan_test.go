@@ -60,8 +60,13 @@ func expectPlan(t *testing.T, d Deployment, from, to, problems string, phrases .
 func TestRulesAreComplete(t *testing.T) {
 	k := known()
 	for _, r := range slices.Concat(k.Stops, k.Rules) {
-		if slices.Contains([]string{r.ID, r.Title, r.Next, r.Source}, "") || r.Probe != "" && probes[r.Probe] == nil {
+		if slices.Contains([]string{r.ID, r.Title, r.Next, r.Source}, "") || (r.Probe != "" && probes[r.Probe] == nil && finders[r.Probe] == nil) {
 			t.Errorf("expected all texts and a known probe, found %+v", r)
+		}
+
+		isNameless := r.Consequence == DoesNotStart && r.About == "" && finders[r.Probe] == nil
+		if !slices.Contains(consequences, r.Consequence) || isNameless {
+			t.Errorf("expected a consequence, and a name for the verdict, found %+v", r)
 		}
 	}
 	for _, r := range slices.Concat(k.Stops, k.Rules, k.Before, k.During, k.After) {

@@ -82,7 +82,8 @@ func conflictingPorts(u transition, _ []string) (truth, string) {
 
 // consoleConflicts knows the port of only one console. If that port is the default, the other nodes are taken to have the default too.
 func (u transition) consoleConflicts(members []deployment.Address, takenBy map[deployment.Address]string) (truth, []string) {
-	if u.from.line() >= consoleSince || u.to.line() < consoleSince {
+	isSettled := u.from.line() >= consoleSince && (!u.first || u.members() > 0)
+	if isSettled || !u.hasConsole() {
 		return no, nil
 	}
 
@@ -108,9 +109,9 @@ func (u transition) consoleConflicts(members []deployment.Address, takenBy map[d
 
 // unpublishedPorts takes the port that must be reachable wherever the main port of a container is: that of the "clients", the "nodes"
 // or the "console". Clients and nodes compute their port from the main port that they see.
-func unpublishedPorts(u transition, names []string) (truth, string) {
+func unpublishedPorts(u transition, names []string) (gaps []cause) {
 	if u.Home == nil || (names[0] == "nodes" && !u.hasMembersElsewhere()) {
-		return no, ""
+		return nil
 	}
 
 	main := u.after.Facts.MainPort()
@@ -128,21 +129,43 @@ func unpublishedPorts(u transition, names []string) (truth, string) {
 		}
 	}
 
-	var gaps []string
 	for _, e := range u.after.Node.Exposures {
 		published := e.Ports[inner]
 		for _, outer := range e.Ports[main] {
+			wanted := "<a free port>"
+			if isComputed && outer != 0 {
+				wanted = strconv.Itoa(outer + offset)
+			}
+			c := cause{name: fmt.Sprint("port ", inner), holds: yes}
+
 			switch {
 			case isServed[e.Kind]:
 			case len(published) == 0 && e.Ports[0] == nil:
-				gaps = append(gaps, fmt.Sprintf("%s publishes port %d, and not %d", e.Name, main, inner))
+				c.evidence = fmt.Sprintf("%s publishes port %d, and not %d", e.Name, main, inner)
+				c.edits = u.publish(Add, e, inner, wanted)
+				gaps = append(gaps, c)
 			case !isComputed || outer == 0 || len(published) == 0 || slices.Contains(published, 0):
 			case !slices.Contains(published, outer+offset):
-				gaps = append(gaps, fmt.Sprintf("%s publishes port %d as %d, so %d must be %d, and is %d", e.Name, main, outer, inner, outer+offset, published[0]))
+				c.evidence = fmt.Sprintf("%s publishes port %d as %d, so %d must be %s, and is %d", e.Name, main, outer, inner, wanted, published[0])
+				c.edits = u.publish(Change, e, inner, wanted)
+				gaps = append(gaps, c)
 			}
 		}
 	}
-	return truthOf(len(gaps) > 0), ListItems(slices.Compact(gaps))
+	return gaps
+}
+
+func (u transition) publish(action Action, e deployment.Exposure, inner int, outer string) []Edit {
+	name := fmt.Sprint("port ", inner)
+	if u.after.Node.Definition.Kind == deployment.ComposeService {
+		return u.editKey(action, "ports", name, fmt.Sprintf(`- "%s%s:%d"`, e.Interface, outer, inner))
+	}
+
+	line := fmt.Sprintf("- {name: tcp-%d, port: %s, targetPort: %[1]d}", inner, outer)
+	if e.Kind == "host" {
+		line = fmt.Sprintf("port %d on the node as %s", inner, outer)
+	}
+	return []Edit{{Position: deployment.Position{File: e.Name, Within: "ports"}, Action: action, Name: name, Text: line}}
 }
 
 // hasMembersElsewhere reports whether the members have IP addresses, and are more than the containers of the home.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
@@ -42,21 +43,12 @@ var probes = map[string]probe{
 		return truthOf(u.Home != nil && u.Home.demandsRaftIdentity), "data/" + upgrade.RaftIdentityState + " exists"
 	},
 
-	"missing property": missingProperty, "missing secret": missingSecret, "published value": publishedValue, settingsProbe: concernedSettings,
-	"property is on": func(u transition, names []string) (truth, string) {
-		v := u.property(names...)
-		return v.judge(v.isOn(false) == yes, "is true")
-	},
-	"property is off": func(u transition, names []string) (truth, string) {
-		v := u.property(names...)
-		return v.judge(v.isOn(false) != yes, "is not true")
-	},
+	"published value": publishedValue,
 
 	"missing in schema": missingInSchema, "no default": noDefault, "ignores case": ignoresCase,
-	schemaProbe: incompleteSchema, "unused in schema": unusedInSchema, "conflicting ports": conflictingPorts,
+	"unused in schema": unusedInSchema, "conflicting ports": conflictingPorts,
 
-	"missing platform": missingPlatform, "missing variables": missingVariables, "changed facts": changedFacts,
-	"unpublished ports": unpublishedPorts, "data without a volume": dataWithoutVolume,
+	"changed facts": changedFacts,
 }
 
 // some keeps the evidence short, whatever servers send.
@@ -169,16 +161,40 @@ func rocksDBTables(u transition, _ []string) (truth, string) {
 	return yes, fmt.Sprintf("*.sst files in data/protocol: %d", u.Home.raftTables)
 }
 
-func missingProperty(u transition, names []string) (truth, string) {
-	worst, all := no, []string{}
+func missingProperty(u transition, names []string) (all []cause) {
 	for _, name := range names {
 		v := u.property(name)
-		if missing, evidence := v.judge(v.text == "", u.notSet(name)); missing != no {
-			worst = max(worst, missing)
-			all = append(all, evidence)
+		all = append(all, u.demand(v, v.text == ""))
+	}
+	return all
+}
+
+// demand returns the cause for a property that needs a value. A value under an earlier name is best kept, because tokens then stay valid.
+func (u transition) demand(v value, isMissing bool) cause {
+	wanted := u.wanted(v.name)
+	for _, r := range upgrade.Renames("", u.to.inTable()) {
+		if r.New == v.name && u.property(r.Old).text != "" {
+			wanted = valueOfOther(r.Old)
 		}
 	}
-	return worst, strings.Join(all, "; ")
+
+	c := cause{name: u.settingName(v.name), edits: u.set(v.name, wanted)}
+	c.holds, c.evidence = v.judge(isMissing, u.notSet(v.name))
+	return c
+}
+
+// wrongSwitch returns a finder for a property that must not have a value. The runbook for containers demands it as an option of Java.
+func wrongSwitch(wrong bool) finder {
+	return func(u transition, names []string) []cause {
+		v := u.property(names...)
+		c := cause{name: v.name, edits: u.set(v.name, strconv.FormatBool(!wrong))}
+		c.holds, c.evidence = v.judge((v.isOn(false) == yes) == wrong, "is "+strconv.FormatBool(wrong))
+
+		if u.isDefined() {
+			c.edits = nil // see editOptions
+		}
+		return []cause{c}
+	}
 }
 
 // notSet also names the variable with which the new image sets a property.

@@ -13,6 +13,9 @@ var settingsProbes = []string{
 	"property is on", "property is off", "lost variables",
 }
 
+// imageProbes find what stops a container besides its settings.
+var imageProbes = []string{"missing file", "old Derby schema", "Java options", "heap"}
+
 // problemsOf returns the problems that some probes find in a step.
 func (u transition) problemsOf(chosen ...string) []Finding {
 	u.settings = u.judgeSettings()
@@ -39,7 +42,7 @@ func RecheckSettings(running, next *deployment.Node, from, to Release) []Finding
 	u.after = next.AsRead().At(to.inTable())
 	u.isRecheck = true
 
-	problems := u.problemsOf(settingsProbes...)
+	problems := u.problemsOf(slices.Concat(settingsProbes, imageProbes)...)
 	if unread := next.At(to.inTable()).Unread(); len(unread) > 0 {
 		for i := range problems {
 			problems[i].Evidence += "; not examined: " + strings.Join(unread, ", ")

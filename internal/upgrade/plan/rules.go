@@ -3,13 +3,13 @@ package plan
 import (
 	"cmp"
 	_ "embed"
-	"fmt"
 	"slices"
 	"strings"
 	"sync"
 
 	"github.com/goccy/go-yaml"
 
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
@@ -35,6 +35,8 @@ type rule struct {
 	Level               finding.Level
 	Runbook             bool
 	Title, Next, Source string
+	Summary, About      string
+	Consequence         Consequence
 }
 
 var known = sync.OnceValue(func() (k knowledge) {
@@ -64,7 +66,7 @@ func truthOf(b bool) truth {
 }
 
 func (r rule) applies(u transition) truth {
-	if !r.From.has(u.from) || !r.To.has(u.to) || r.New != nil && !r.New.has(u.to) {
+	if !r.From.has(u.from) || !r.To.has(u.to) || (r.New != nil && !r.New.has(u.to)) {
 		return no
 	}
 	if r.Defect != "" && !u.hasDefect(r.Defect) {
@@ -81,40 +83,49 @@ func (u transition) hasDefect(id string) bool {
 
 const holdsForOldVersion = "; the same rule holds for the old version, which may get its settings elsewhere"
 
-// examine makes a note of whatever is not certain.
-func (r rule) examine(u transition) (f finding.Finding, found bool) {
+// examine makes a note of whatever is not certain. There is no finding without causes.
+func (r rule) examine(u transition) (f finding.Finding, causes []cause) {
 	applies := r.applies(u)
 	if applies == no {
-		return f, false
+		return f, nil
 	}
-	broken := yes
-	evidence := fmt.Sprintf("a change from %s to %s", u.from, u.to)
-	if r.Probe != "" {
-		broken, evidence = probes[r.Probe](u, r.Names)
+	causes = r.causes(u)
+
+	// Whether the new version starts with some files does not depend on the old version.
+	isEndState := r.Consequence == DoesNotStart && slices.Contains(settingsProbes, r.Probe) && u.Home != nil && !u.isSeenRunning()
+	isOld := r.New != nil && r.New.has(u.from) && !isEndState
+	if isOld {
+		causes = slices.DeleteFunc(causes, func(c cause) bool { return r.Probe == "" || c.holds != yes })
+		applies = maybe
 	}
-	if r.New != nil && r.New.has(u.from) {
-		if r.Probe == "" || broken != yes {
-			return f, false
+
+	f = finding.Finding{ID: r.ID, Level: finding.Note, Title: r.Title, Next: r.Next}
+	var evidence []string
+	for i, c := range causes {
+		causes[i].holds = min(applies, c.holds)
+		if causes[i].holds == yes {
+			f.Level = cmp.Or(r.Level, finding.Problem)
 		}
-		broken = maybe
-		evidence += holdsForOldVersion
+		evidence = withNew(evidence, []string{c.evidence})
+	}
+
+	f.Evidence = plaintext.List(evidence, "; ", 20)
+	if isOld {
+		f.Evidence += holdsForOldVersion
 	}
 	for _, name := range r.If {
 		if conditions[name](u) == maybe {
-			evidence += "; not known whether this applies: " + name
+			f.Evidence += "; not known whether this applies: " + name
 		}
 	}
-	f = finding.Finding{ID: r.ID, Level: finding.Note, Title: r.Title, Evidence: evidence, Next: r.Next}
+
 	if r.Defect != "" {
 		f.Title = strings.ReplaceAll(f.Title, "{releases}", release.WithDefect(r.Defect).String())
 	}
 	if r.isUnconfirmed() {
 		f.Title += " Documents say so; no run has confirmed it."
 	}
-	if min(applies, broken) == yes {
-		f.Level = cmp.Or(r.Level, finding.Problem)
-	}
-	return f, broken != no
+	return f, causes
 }
 
 // isUnconfirmed reports whether the rule begins with a release that no run has examined.
@@ -149,6 +160,22 @@ var conditions = map[string]func(transition) truth{
 	"authentication":  transition.authentication,
 	"login of clients or console": func(u transition) truth {
 		return max(u.authentication(), u.property("nacos.core.auth.console.enabled").isOn(true))
+	},
+	"no authentication": func(u transition) truth { return u.authentication().not() },
+	"old Raft files":    transition.keepsRaftFiles,
+	"old database":      transition.keepsDatabase,
+	"usable Derby":      func(u transition) truth { return truthOf(!u.needsNewDerby()) },
+	"unusable Derby":    func(u transition) truth { return truthOf(u.needsNewDerby()) },
+	"own console":       func(u transition) truth { return truthOf(u.hasConsole()) },
+	"own Java":          func(u transition) truth { return truthOf(u.Home == nil || !u.after.Node.IsContainer) },
+	"unknown ports":     func(u transition) truth { return truthOf(!u.isDefined() || u.single() != yes) },
+	"checks of names": func(u transition) truth {
+		return truthOf(u.property("nacos.core.param.check.enabled").isOn(true) != no)
+	},
+	"default encoding": func(u transition) truth { return truthOf(u.property("file.encoding").is("utf-8", "utf8") != yes) },
+	"closed routes": func(u transition) truth {
+		const prefix = "nacos.core.api.compatibility."
+		return truthOf(min(u.property(prefix+"admin.enabled").isOn(false), u.property(prefix+"console.enabled").isOn(false)) != yes)
 	},
 	"cluster or login": func(u transition) truth {
 		return max(u.cluster(), u.authentication(), u.property("nacos.core.auth.admin.enabled").isOn(true))
@@ -234,4 +261,10 @@ func (u transition) authentication() truth {
 	const defaultSince Version = 303
 	now := slices.ContainsFunc(u.Nodes, func(n Node) bool { return n.authentication })
 	return u.property("nacos.core.auth.enabled").isOn(now || u.to.line() >= defaultSince)
+}
+
+// needsNewDerby reports whether the step brings the column encrypted_data_key, which Nacos does not add to an old Derby.
+func (u transition) needsNewDerby() bool {
+	const columnSince Version = 201
+	return u.from.line() < columnSince && u.to.line() >= columnSince
 }

@@ -57,7 +57,7 @@ func officialTables(r Release, unused bool) map[string]table {
 // schemaGap is something that a database lacks, with the statement that adds it.
 type schemaGap struct {
 	name, statement string
-	isWidth         bool
+	isWidth, isKey  bool
 }
 
 func compareSchema(schema map[string]string, needed map[string]table) (gaps []schemaGap) {
@@ -148,6 +148,7 @@ func compareKeys(name string, found, needed table) (gaps []schemaGap) {
 		gaps = append(gaps, schemaGap{
 			name:      fmt.Sprintf("%s of %s (%s)", title, name, columns),
 			statement: fmt.Sprintf("ALTER TABLE %s ADD UNIQUE KEY %s (%s)", name, key, columns),
+			isKey:     true,
 		})
 	}
 
@@ -216,20 +217,33 @@ func gapNames(gaps []schemaGap) string {
 // schemaProbe is the name of incompleteSchema in rules.yaml.
 const schemaProbe = "incomplete schema"
 
-func incompleteSchema(u transition, _ []string) (truth, string) {
+// incompleteSchema names the tables. Their common evidence has the columns and the keys.
+func incompleteSchema(u transition, _ []string) (all []cause) {
 	gaps := u.schemaGaps()
-	if len(gaps) == 0 {
-		return no, ""
-	}
-	if u.Schema == nil {
-		return maybe, gapNames(gaps) + " " + noSchema
-	}
 
 	// The plugin of another database can have other names and keys. So only the additions of this step are certain there.
 	additions := transition{from: u.from, to: u.to}.schemaGaps()
 	isCertain := u.hasMySQL() || slices.ContainsFunc(gaps, func(gap schemaGap) bool { return slices.Contains(additions, gap) })
 
-	return max(maybe, truthOf(isCertain)), "the schema lacks " + gapNames(gaps)
+	c := cause{holds: max(maybe, truthOf(isCertain)), evidence: "the schema lacks " + gapNames(gaps)}
+	if u.Schema == nil {
+		c = cause{holds: maybe, evidence: gapNames(gaps) + " " + noSchema}
+	}
+
+	for _, gap := range gaps {
+		c.name = gap.table()
+		c.failsLater = !gap.stopsStart()
+		all = append(all, c)
+	}
+	return all
+}
+
+// table returns the word after CREATE TABLE or ALTER TABLE.
+func (g schemaGap) table() string { return strings.Fields(g.statement)[2] }
+
+// stopsStart reports whether a table or a column of the configurations is missing, all of which a server reads when it starts.
+func (g schemaGap) stopsStart() bool {
+	return !g.isWidth && !g.isKey && strings.HasPrefix(g.table(), "config_info")
 }
 
 func unusedInSchema(u transition, _ []string) (truth, string) {

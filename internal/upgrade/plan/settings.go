@@ -86,7 +86,11 @@ func (u transition) judgeSettings() (all []Setting) {
 			all = append(all, u.judgeUnknown(u.after.Value(name)))
 		case !u.corrected[name]:
 			v := u.property(name)
-			all = append(all, u.judgeProperty(row, v).of(row, v, v.file))
+			s, isFatal := u.judgeFatalName(row, v)
+			if !isFatal {
+				s = u.judgeProperty(row, v).of(row, v, v.file)
+			}
+			all = append(all, s)
 		}
 	}
 	all = append(all, u.judgeVariables()...)
@@ -101,6 +105,18 @@ func (u transition) judgeSettings() (all []Setting) {
 		}
 	}
 	return all
+}
+
+// judgeFatalName finds a name that stops the new version with any value, so neither a doubt about the value nor the old version matters.
+func (u transition) judgeFatalName(row upgrade.Setting, v value) (s Setting, isFatal bool) {
+	next := row.Renamed
+	isHarmless := u.isSeenRunning() && next.IsBetween("", u.from.inTable())
+	if next.Old != upgrade.OldIsFatal || !u.hasConsole() || u.drops(v.file) || isHarmless {
+		return s, false
+	}
+
+	v.doubt = ""
+	return verdict(Renamed, "its new name is %s", next.To).raises(hasFatalName, yes).of(row, v, v.file), true
 }
 
 func (u transition) judgeUnknown(v deployment.Value) Setting {
@@ -260,7 +276,7 @@ func (u transition) judgeInvalid(row upgrade.Setting, before, after use, v value
 		return s
 	case after.Invalid == upgrade.FailsLater:
 		return s.raises(failsLater, isUsed)
-	case wasRefused && row.IsSecret: // the environment often has the real secret
+	case wasRefused && row.IsSecret && u.isSeenRunning(): // the environment often has the real secret
 		s.Detail += holdsForOldVersion
 		return s.raises(isRefused, maybe)
 	}
@@ -284,7 +300,7 @@ func (u transition) judgeRename(row upgrade.Setting, v value) Setting {
 
 	switch old := row.Renamed.Old; {
 	case old == upgrade.OldIsFatal:
-		return s.raises(hasFatalName, yes)
+		return s.raises(hasFatalName, truthOf(u.hasConsole()))
 	case old == upgrade.OldIsOverridden && !current.isSet:
 		return verdict(Renamed, "it is set, and %s is not", next.Name).raises(isOverridden, maybe)
 	case old == upgrade.OldIsOverridden && !strings.EqualFold(current.text, v.text):

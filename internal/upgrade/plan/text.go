@@ -10,68 +10,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports/finding"
 )
 
-func (p *Plan) heading() string {
-	text := fmt.Sprintf("Upgrade from Nacos %s", p.Steps[0].From)
-	for _, s := range p.Steps[1:] {
-		text += fmt.Sprintf(" through %s", s.From)
-	}
-
-	var b strings.Builder
-	fmt.Fprintf(&b, "%s to %s\n%s\n", text, p.Steps[len(p.Steps)-1].To, p.verdict())
-
-	if facts := p.Steps[0].Old; facts != nil {
-		writeItems(&b, "now", describeFacts(*facts))
-	}
-	if len(p.Unresolved) > 0 {
-		writeItems(&b, "unknown", "Not resolved: "+plaintext.List(p.Unresolved, "; ", p.unresolvedInHeading())+".")
-	}
-	return b.String()
-}
-
-// unresolvedInHeading returns how many sources fit four lines.
-func (p *Plan) unresolvedInHeading() int {
-	count := len(p.Unresolved)
-	for count > 1 && len(strings.Join(p.Unresolved[:count], "; ")) > 3*lineLength {
-		count--
-	}
-	return count
-}
-
-// firstScreen has the heading, a list of the problems, and the lines of the catalogue.
-func (p *Plan) firstScreen() string {
-	var catalogue strings.Builder
-	p.writeCatalogue(&catalogue)
-
-	heading := p.heading()
-	room := screenLines - strings.Count(heading+catalogue.String(), "\n")
-	return heading + p.listProblems(room) + catalogue.String()
-}
-
-// listProblems cuts the titles if they need more than some lines. If that is not enough, the last problems get only their ids.
-func (p *Plan) listProblems(lines int) string {
-	render := func(items []string) string {
-		var b strings.Builder
-		writeItems(&b, "to solve", items...)
-		return b.String()
-	}
-
-	var titles, cutTitles, ids []string
-	for _, f := range p.Problems() {
-		titles = append(titles, f.Title)
-		cutTitles = append(cutTitles, plaintext.Cut(f.Title, lineLength))
-		ids = append(ids, f.ID)
-	}
-
-	text := render(titles)
-	for shown := len(ids); shown >= 0 && strings.Count(text, "\n") > lines; shown-- {
-		text = render(cutTitles[:shown])
-		if shown < len(ids) {
-			text += render([]string{"Also: " + strings.Join(ids[shown:], ", ")})
-		}
-	}
-	return text
-}
-
 func describeFacts(facts deployment.Facts) string {
 	var parts []string
 	for _, f := range facts.All() {
@@ -85,79 +23,6 @@ func describeFacts(facts deployment.Facts) string {
 	return strings.Join(parts, "; ")
 }
 
-// ShortText returns one screen for a plan without problems: the notes, and what was not examined.
-func (p *Plan) ShortText() (text string) {
-	for form := withList; form <= withoutNotes; form++ {
-		text = p.shortText(form)
-		if strings.Count(text, "\n") <= screenLines {
-			break
-		}
-	}
-	return text
-}
-
-// brevity says how much a short plan leaves to --verbose. Each form is shorter than the form before it.
-type brevity int
-
-const (
-	withList      brevity = iota
-	withParagraph         // for what was not examined
-	withCutItems          // one line for each note, and no advice on what was not examined
-	withFewNotes          // each further form has one note less
-	withoutNotes  = withFewNotes + 6
-)
-
-// lineLength is the room for an item on one line.
-const lineLength = 126
-
-func (p *Plan) shortNotes(form brevity) []string {
-	few := int(withoutNotes - form)
-
-	var notes []string
-	uncertain := 0
-	for _, f := range p.Findings {
-		switch {
-		case f.Level != finding.Note || slices.Contains(notes, f.Title):
-		case f.IsUncertain:
-			uncertain++
-		default:
-			notes = append(notes, f.Title)
-		}
-	}
-	for i, note := range notes {
-		if form >= withCutItems {
-			notes[i] = plaintext.Cut(note, lineLength)
-		}
-	}
-	if form >= withFewNotes && len(notes) > few {
-		notes = append(notes[:few], fmt.Sprintf("Further notes: %d.", len(notes)-few))
-	}
-
-	if uncertain > 0 {
-		notes = append(notes, fmt.Sprintf("Further notes depend on what was not examined, and can be problems for you: %d.", uncertain))
-	}
-
-	return notes
-}
-
-// summarize returns one item with the first ids, or no item.
-func summarize(what string, entries []Entry, most int) []string {
-	if len(entries) == 0 {
-		return nil
-	}
-
-	var ids []string
-	for _, e := range entries {
-		ids = append(ids, e.ID)
-	}
-	return []string{what + ": " + plaintext.List(ids, ", ", most)}
-}
-
-func (p *Plan) writeCatalogue(b *strings.Builder) {
-	writeItems(b, "changes", summarize("Core requirements", p.Changes, 2)...)
-	writeItems(b, "defects", summarize("New to you", p.Defects, 3)...)
-}
-
 func (p *Plan) explainCatalogue(b *strings.Builder) {
 	for _, e := range p.Changes {
 		writeItems(b, "change", e.ID+": "+e.Text)
@@ -167,56 +32,6 @@ func (p *Plan) explainCatalogue(b *strings.Builder) {
 	}
 }
 
-func (p *Plan) shortText(form brevity) string {
-	var b strings.Builder
-	b.WriteString(p.heading() + "\n")
-
-	writeItems(&b, string(finding.Note), p.shortNotes(form)...)
-	p.writeCatalogue(&b)
-	for _, summary := range p.summarizeSettings() {
-		if form > withFewNotes {
-			summary = plaintext.Cut(summary, lineLength)
-		}
-		writeItems(&b, "settings", summary)
-	}
-	if p.Move != "" {
-		writeItems(&b, "instead", shortMoveAdvice)
-	}
-
-	if slices.ContainsFunc(p.Steps, func(s Step) bool { return !s.Rehearsed }) {
-		b.WriteString("Not every step was rehearsed on real servers with these versions and this setup.\n")
-	}
-
-	p.writeNotExamined(&b, form)
-	return b.String() + p.conclusion() + "\nAll notes with what to do, and the steps: --verbose\n"
-}
-
-func (p *Plan) writeNotExamined(b *strings.Builder, form brevity) {
-	if form == withList {
-		b.WriteString("\nNot examined\n")
-		writeItems(b, "       -", p.NotExamined...)
-		b.WriteString("\n")
-		return
-	}
-
-	var items []string
-	for _, item := range p.NotExamined {
-		if form >= withCutItems {
-			item, _, _ = strings.Cut(item, ":")
-		}
-		items = append(items, plaintext.Cut(item, 200))
-	}
-
-	text := strings.Join(items, " | ")
-	if form >= withFewNotes {
-		text = plaintext.Cut(text, lineLength-10)
-	}
-	writeItems(b, "Not examined:", text)
-}
-
-// screenLines leaves two lines of a terminal to the command.
-const screenLines = 22
-
 // Text returns a plan of NewPlan for a terminal.
 func (p *Plan) Text() string { return p.text(false) }
 
@@ -225,7 +40,7 @@ func (p *Plan) VerboseText() string { return p.text(true) }
 
 func (p *Plan) text(isVerbose bool) string {
 	var b strings.Builder
-	b.WriteString(p.firstScreen())
+	b.WriteString(p.firstScreen(screenLines))
 	if p.mustMove() {
 		b.WriteString("\n")
 		writeItems(&b, "advice", p.Move)
@@ -255,7 +70,10 @@ func (p *Plan) text(isVerbose bool) string {
 	fmt.Fprintf(&b, "What changes for clients: nacos-tck list changes %s %s\n", p.Steps[0].From, p.Steps[len(p.Steps)-1].To)
 	b.WriteString("To measure it between two servers: nacos-tck conformance explore --dist NEW.zip --against OLD.zip\n")
 	b.WriteString("\nNot examined\n")
-	writeItems(&b, "       -", slices.Concat(p.Unresolved[p.unresolvedInHeading():], p.NotExamined)...)
+	for _, source := range p.Unresolved {
+		writeItems(&b, "       -", "Not resolved: "+source)
+	}
+	writeItems(&b, "       -", p.NotExamined...)
 
 	return b.String() + "\n" + p.conclusion() + "\n"
 }
@@ -270,34 +88,25 @@ func (p *Plan) conclusion() string {
 	}
 
 	switch {
+	case len(problems) == 0 && p.Starts() == startsNo:
+		return "Follow the runbook, and make by hand the changes that it lists for your files. The new version does not start otherwise."
 	case len(problems) == 0 && len(p.Unresolved) > 0:
 		return "The plan is incomplete: what was not resolved can hide problems. Add it to --home; --target shows the mode and the storage."
+	case len(problems) == 0 && p.Starts() == startsUnknown:
+		return "The plan is incomplete: check what the verdict names, and the notes. Then rehearse the upgrade."
 	case len(problems) == 0:
 		return "No problem was found in what was examined. Check the notes and the rest by hand, and rehearse the upgrade."
 	case p.mustMove():
 		return "With embedded storage, move to a new cluster. No runbook makes these steps safe."
+	case solvable == 0 && slices.ContainsFunc(problems, func(f Finding) bool { return f.hasEdits }):
+		return "Solve the problems before the upgrade. The runbook (--runbook DIR) lists the lines to change."
 	case solvable == 0:
 		return "Solve the problems before the upgrade."
 	case solvable == len(problems):
 		return "The steps of a runbook solve these problems. Add --runbook DIR to write it; the exit code is then 0."
 	}
 
-	return fmt.Sprintf("The steps of a runbook solve %d of these problems; add --runbook DIR to write it. Solve the others first.", solvable)
-}
-
-// verdict counts the findings, for the reader of the first screen.
-func (p *Plan) verdict() string {
-	counts := map[finding.Level]int{}
-	for _, f := range p.Findings {
-		counts[f.Level]++
-	}
-
-	verdict := fmt.Sprintf("Problems: %d. Notes: %d.", counts[finding.Problem], counts[finding.Note])
-	if counts[InRunbook] > 0 {
-		verdict += fmt.Sprintf(" Solved by the steps of the runbook: %d.", counts[InRunbook])
-	}
-
-	return verdict
+	return "The steps of a runbook solve some of these problems; add --runbook DIR to write it. Solve the others first."
 }
 
 func (p *Plan) writeFindings(b *strings.Builder, step int) {

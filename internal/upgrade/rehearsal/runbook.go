@@ -38,6 +38,7 @@ func (r *Rehearsal) newRunbook(ctx context.Context, nodes []*fixtures.Target, pa
 		d.Nodes = append(d.Nodes, read(ctx, node))
 	}
 	from := release.Name(nodes[0].Version)
+	book.Home = runbook.HomeOf(d.Home, cmp.Or(book.Version, from))
 	for _, step := range path {
 		if step.Rollback {
 			book.Hops[len(book.Hops)-1].WentBack = true
@@ -67,6 +68,7 @@ func planHop(ctx context.Context, d plan.Deployment, from, to string) runbook.Ho
 	p, _ := trial.Plan(ctx, d, older, newer) // an interrupted run writes no runbook to follow
 	if len(p.Steps) == 1 {                   // a runbook that skips a stop does not take the steps of the plan
 		p.TakeRunbook()
+		hop.Edits = p.Steps[0].Edits
 	}
 
 	// The ports are those of the rehearsal. The first command of the runbook judges the ports of the user.

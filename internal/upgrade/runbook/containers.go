@@ -114,7 +114,7 @@ func (h hop) explainDefinition(s *step) {
 	for _, r := range upgrade.Renames(h.From, h.To) {
 		renames = append(renames, "`"+r.Old+"` is now `"+r.New+"`")
 	}
-	if h.From != "" && len(renames) > 0 {
+	if h.From != "" && len(renames) > 0 && len(h.home().Names) == 0 { // otherwise the list of changes has the names that matter
 		s.say("If you mount a file of properties, rename these in it: %s.", strings.Join(renames, "; "))
 	}
 }

@@ -8,12 +8,16 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/deployment"
 )
 
 // introduction explains the blocks, and defines the variables that they use.
 func (r Runbook) introduction() *step {
 	s := newStep("")
 	s.say("%s `%s` has what each command does.", r.Platform.instructions(), r.Platform.FunctionsFile())
+	if mismatch := r.home().Mismatch(); mismatch != "" {
+		s.say("**%s**", mismatch)
+	}
 	s.say("A command ends at its first failure, with a line `STOP:` that says what to do. Your shell stays open, and the commands that " +
 		"depend on it refuse to run. When you have removed the cause, paste the same block again; it goes on where it has stopped.")
 
@@ -26,7 +30,13 @@ func (r Runbook) introduction() *step {
 // nodeVariables say where the nodes are.
 func (r Runbook) nodeVariables() []string {
 	const usualPath = "/nacos"
+	home := r.home()
+	defined := home.Definition
+
 	addresses := r.Addresses
+	if len(addresses) == 0 {
+		addresses = home.Addresses
+	}
 	if len(addresses) == 0 && r.IsCluster {
 		addresses = []string{"nacos-1:8848", "nacos-2:8848", "nacos-3:8848"}
 	} else if len(addresses) == 0 {
@@ -38,58 +48,64 @@ func (r Runbook) nodeVariables() []string {
 		nodes = "http://" + strings.Join(addresses, r.ContextPath+",http://") + r.ContextPath
 	}
 	_, port, _ := net.SplitHostPort(addresses[0])
+	if r.Platform == Distributions && len(r.Addresses) == 0 && home.Port != 0 {
+		port = strconv.Itoa(home.Port)
+	}
 	url := "http://127.0.0.1:" + cmp.Or(port, "8848") + r.ContextPath
 
 	switch r.Platform {
 	case Compose:
+		services := cmp.Or(strings.Join(home.Names, " "), r.names("nacos", 1))
 		return append([]string{
 			"NODES=" + shellWord(nodes) + "  # all nodes, as this machine reaches them",
 			"URL=" + shellWord(url) + "  # only its scheme and its path count",
-			"PROJECT=/opt/nacos  # the folder of your Compose file",
-			"COMPOSE='docker compose'  # with the options that you always give it, such as -f",
-			"NAMES=" + r.names("nacos", 1) + "  # the services of Nacos on this machine, in the order in which the commands take them",
+			"PROJECT=" + shellWord(cmp.Or(defined.Dir, "/opt/nacos")) + "  # the folder of your Compose file",
+			"COMPOSE=" + shellWord(home.composeCommand()) + "  # with the options that you always give it, such as -f",
+			"NAMES=" + shellWord(services) + "  # the services of Nacos on this machine, in the order in which the commands take them",
 		}, r.images()...)
 	case StatefulSet:
+		name := cmp.Or(cmp.Or(home.Names...), "nacos")
 		return append([]string{
 			`CONTEXT="$(kubectl config current-context)"`,
-			"NODES=nacos/nacos  # the namespace and the name of the StatefulSet",
-			"CONTAINER=nacos  # the container of Nacos in its pods",
-			"URL=" + shellWord("http://127.0.0.1:8848"+r.ContextPath) + "  # a node, as its own pod sees it",
-			"NAMES=" + r.names("nacos-", 0) + "  # all pods, in the order in which the commands take them",
+			"NODES=" + shellWord(cmp.Or(defined.Namespace, "nacos")+"/"+name) + "  # the namespace and the name of the StatefulSet",
+			"CONTAINER=" + shellWord(cmp.Or(defined.Container, "nacos")) + "  # the container of Nacos in its pods",
+			"URL=" + shellWord("http://127.0.0.1:"+strconv.Itoa(cmp.Or(home.Port, 8848))+r.ContextPath) + "  # a node, as its own pod sees it",
+			"NAMES=" + shellWord(r.names(name+"-", 0)) + "  # all pods, in the order in which the commands take them",
 		}, r.images()...)
 	}
 
 	return []string{
 		"NODES=" + shellWord(nodes) + "  # all nodes",
 		"URL=" + shellWord(url) + "  # the node that you work on",
-		"OLD=/opt/nacos-old  # its folder",
+		"OLD=" + shellWord(cmp.Or(defined.Dir, "/opt/nacos-old")) + "  # its folder",
 		"NEW=/opt/nacos-new  # the unpacked release of the step; in the next step, this is OLD",
 		r.startOptions(),
 	}
 }
 
-// names returns the names that the official examples give to the nodes.
+// names numbers the nodes, as a StatefulSet and the official examples for Compose do.
 func (r Runbook) names(prefix string, first int) string {
+	const mostNames = 100
 	count := 1
 	if r.IsCluster {
 		count = max(len(r.Addresses), 3)
 	}
 
 	var names []string
-	for i := range count {
+	for i := range min(cmp.Or(r.home().Definition.Replicas, count), mostNames) {
 		names = append(names, prefix+strconv.Itoa(first+i))
 	}
 
-	return shellWord(strings.Join(names, " "))
+	return strings.Join(names, " ")
 }
 
 func (r Runbook) images() []string {
-	const official = "nacos/nacos-server:v"
+	image := r.home().Image
 	versions := r.versions()
 
 	return []string{
-		"OLD=" + shellWord(official+versions[0]) + "  # the image that the nodes run",
-		"NEW=" + shellWord(official+versions[1]) + "  # the image of the step; in the next step, this is OLD",
+		"OLD=" + shellWord(cmp.Or(image, deployment.ImageOf("", versions[0]))) + "  # the image that the nodes run",
+		"NEW=" + shellWord(deployment.ImageOf(image, versions[1])) + "  # the image of the step; in the next step, this is OLD",
 	}
 }
 
@@ -99,7 +115,7 @@ func (r Runbook) variables() []string {
 		"WAIT=300  # the limit of each wait, in seconds",
 	})
 	if r.HasDatabase {
-		lines = append(lines, "DB='-h 127.0.0.1 -u nacos nacos'  # the options of mysql, and the name of the database",
+		lines = append(lines, "DB="+shellWord(r.Home.databaseOptions())+"  # the options of mysql, and the name of the database",
 			"export MYSQL_PWD='the password of that account'")
 	}
 	if r.NeedsLogin {
@@ -114,6 +130,8 @@ func (r Runbook) startOptions() string {
 	switch {
 	case !r.IsCluster:
 		return "START='-m standalone'  # the options of bin/startup.sh"
+	case r.Home.IsEmbedded:
+		return "START='-p embedded'  # the options of bin/startup.sh"
 	case !r.HasDatabase:
 		return "START=  # the options of bin/startup.sh; with embedded storage: '-p embedded'"
 	}

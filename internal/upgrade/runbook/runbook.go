@@ -16,6 +16,7 @@ import (
 // Deployment is what the instructions depend on.
 type Deployment struct {
 	Platform Platform
+	Home     Home
 	// Addresses are those of the nodes of the operator, if they are known.
 	Addresses []string
 	// Version is the version of these nodes, if it is known. The rehearsal may have begun with another release of their line.
@@ -35,6 +36,8 @@ type Hop struct {
 	Schema []string
 	// Findings concern the hop, and FindingsBack the way back.
 	Findings, FindingsBack []plan.Finding
+	// Edits are the changes that the files of the user need.
+	Edits []plan.Edit
 	// WentBack is true if the rehearsal includes the way back.
 	WentBack bool
 }

@@ -2,9 +2,11 @@ package runbook
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
 )
 
 // steps returns the instructions for a hop.
@@ -17,7 +19,8 @@ func (h hop) steps() []*step {
 }
 
 func (h hop) backUp() *step {
-	s := newStep("Freeze changes and back up").list(h.Findings)
+	s := newStep("Freeze changes and back up").list(h.findings())
+	h.listEdits(s)
 	if h.number > 1 {
 		s.say("In each shell, set `OLD` to the %s that was `NEW`, and `NEW` to the %[1]s for this step.", h.Platform.installation())
 	}
@@ -57,6 +60,13 @@ func (h hop) backUp() *step {
 		unless("require "+h.name("snapshot"), snapshot),
 		unless("require "+h.name("dump"), dump),
 		schema))
+}
+
+// findings leaves out the advice on Java for containers, whose images bring their own Java and start script.
+func (h hop) findings() []plan.Finding {
+	return slices.DeleteFunc(slices.Clone(h.Findings), func(f plan.Finding) bool {
+		return h.Platform != Distributions && (f.ID == "java" || f.ID == "start-script")
+	})
 }
 
 func (h hop) describeBackups() string {

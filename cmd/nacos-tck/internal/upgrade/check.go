@@ -2,8 +2,9 @@ package upgrade
 
 import (
 	"cmp"
+	"context"
 	"fmt"
-	"path/filepath"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -18,11 +19,13 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan/trial"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/reports/finding"
 )
 
 type checkFlags struct {
 	target                       cli.TargetFlags
-	from, to, home, schema       string
+	from, to, schema             string
+	homes                        []string
 	snapshot, runbook            string
 	rate                         int
 	json, trialSettings, recheck bool
@@ -33,14 +36,14 @@ func newCheck() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "check",
 		Short: "List what is known to break between two versions",
-		Long: `Plan an upgrade: its intermediate versions, what is known to break, and what to do at each step. It only reads.
+		Long: `Plan an upgrade: whether each version on the way starts with your files, what else will break, and what to do. It only reads.
 
 With --target or --snapshot, it tries your data on the reference server of each version, and names what it refuses or reads differently.
 
 A problem will break this deployment, and makes the exit code 1. A note is something to check by hand: servers do not show their
 properties, logs and database, so name these with --home and --schema.
 
---runbook writes the commands for the plan, without a rehearsal. Problems that the runbook fixes no longer cause exit code 1.`,
+--runbook writes the commands, and lists the lines to change in your files. Problems that its commands fix no longer cause exit code 1.`,
 		Example: `  nacos-tck upgrade check --target nacos-0,nacos-1,nacos-2 --to 3.0.3 --home /opt/nacos --schema schema.sql
   nacos-tck upgrade check --snapshot before.yaml --home compose.yaml --to 3.2.2
   nacos-tck upgrade check --from 1.4.8 --to 2.5.1 --runbook upgrade`,
@@ -49,15 +52,15 @@ properties, logs and database, so name these with --home and --schema.
 	}
 	flags := c.Flags()
 	flags.StringVar(&f.to, "to", "", "new `version`: 3.0.3")
-	flags.StringVar(&f.from, "from", "", "old `version`; default: that of --target, --snapshot or the image in --home")
-	flags.StringVar(&f.home, "home", "", "`path` of your settings: the directory of a node, a Compose file, or a Kubernetes manifest")
+	flags.StringVar(&f.from, "from", "", "old `version`; default: the version of --target, --snapshot or the image in --home")
+	flags.StringArrayVar(&f.homes, "home", nil, "`path` of a node's directory, a Compose file or a Kubernetes manifest; repeat it to merge files")
 	flags.StringVar(&f.schema, "schema", "", "`file` with the tables of the database, from mysqldump --no-data")
 	flags.StringVar(&f.snapshot, "snapshot", "", "`file` of nacos-tck snapshot with the data to try; default: the data of --target")
 	flags.StringVar(&f.runbook, "runbook", "", "write runbook.md with its functions and SQL to a `directory`")
 	flags.IntVar(&f.rate, "read-rate", capture.DefaultRate, "most `requests` per second while the data of --target is read; 0 for no limit")
 	help.Alias(flags, "rate", "read-rate")
 	flags.BoolVar(&f.json, "json", false, "print JSON")
-	flags.BoolVar(&f.trialSettings, "trial-settings", false, "for the functions of a runbook: turn the settings on the input into those of a trial")
+	flags.BoolVar(&f.trialSettings, "trial-settings", false, "for the functions of a runbook: turn the settings on the input into the settings of a trial")
 	flags.BoolVar(&f.recheck, "recheck", false, "for the functions of a runbook: judge only --schema, or the settings on the input")
 	help.Hide(c, "trial-settings", "recheck")
 	cli.AcceptURLArgument(c)
@@ -74,7 +77,9 @@ func (f *checkFlags) run(c *cobra.Command) error {
 	if f.trialSettings {
 		return exit.Default(reports.ExitUsage, runbook.WriteTrialSettings(c.OutOrStdout(), c.InOrStdin(), to.Exact()))
 	}
-	if f.from+f.snapshot+f.home == "" && f.target.IsReference() {
+
+	f.homes = slices.DeleteFunc(f.homes, func(home string) bool { return home == "" })
+	if f.from+f.snapshot == "" && len(f.homes) == 0 && f.target.IsReference() {
 		return exit.Usage("expected the servers (--target), their data (--snapshot) or their version (--from), found neither")
 	}
 	if f.rate < 0 {
@@ -95,7 +100,8 @@ func (f *checkFlags) run(c *cobra.Command) error {
 	} else if d.Data != nil {
 		f.from = cmp.Or(f.from, d.Data.Version())
 	}
-	if f.from == "" && d.Home != nil {
+	isFromTag := f.from == "" && d.Home != nil
+	if isFromTag {
 		if f.from, err = versionOfImages(d.Home); err != nil {
 			return err
 		}
@@ -109,21 +115,24 @@ func (f *checkFlags) run(c *cobra.Command) error {
 		return recheck(c, d, from, to)
 	}
 
-	p, err := trial.Plan(c.Context(), d, from, to)
+	p, err := untilInterrupted(c.Context(), func() (plan.Plan, error) { return trial.Plan(c.Context(), d, from, to) })
 	if err != nil {
 		return exit.With(reports.ExitInterrupted, err)
 	}
 
+	if isFromTag && from.Exact() == to.Exact() {
+		p.AddFinding(sameVersion)
+	}
 	if err := addCatalogue(&p); err != nil {
 		return exit.Defect(err)
 	}
 
 	written := ""
 	if f.runbook != "" {
-		if err := f.writeRunbook(&p, d); err != nil {
+		written, err = f.writeRunbook(&p, d)
+		if err != nil {
 			return err
 		}
-		written = "Written, and not rehearsed: " + filepath.Join(f.runbook, reports.RunbookFile) + "\n"
 	}
 
 	code := reports.ExitExpected
@@ -142,6 +151,7 @@ func (f *checkFlags) run(c *cobra.Command) error {
 		err = cli.WriteJSON(c.OutOrStdout(), map[string]any{
 			"from": f.from, "to": f.to, "findings": p.Findings, "steps": p.Steps, "notExamined": p.NotExamined, "tool": cli.ThisTool(),
 			"move": p.Move, "unresolved": append([]string{}, p.Unresolved...), "changes": p.Changes, "defects": p.Defects,
+			"starts": p.Starts(), "startDependsOn": append([]string{}, p.StartDependsOn...),
 		})
 	} else {
 		_, err = fmt.Fprintf(c.OutOrStdout(), "%s%sChecked with %s.\n", text, written, cli.ThisTool().Title())
@@ -166,9 +176,39 @@ func versionOfImages(home *plan.Home) (string, error) {
 	return first.Version(), nil
 }
 
-func (f *checkFlags) read(c *cobra.Command) (d plan.Deployment, err error) {
-	if f.home != "" {
-		if d.Home, err = plan.ReadHome(f.home); err != nil {
+// sameVersion is for an operator who has changed the tag first, so that the plan has no difference to look at.
+var sameVersion = plan.Finding{
+	Finding: finding.Finding{
+		ID: "same-version", Level: finding.Note, Title: "The image already has the new tag, so only its start was examined. Name the old version with --from.",
+		Evidence: "the tag of the image is the version of --to", Next: "Add --from or --target, to learn what the upgrade does to data and clients.",
+	},
+	Step: 1, Source: "the definition of the container", Consequence: plan.LosesData, IsUncertain: true,
+}
+
+// untilInterrupted returns at once after a signal. The parsers cannot be stopped, but they only read, so they may end with the process.
+func untilInterrupted[T any](ctx context.Context, work func() (T, error)) (T, error) {
+	var result, nothing T
+	var err error
+	done := make(chan any, 1)
+	go func() {
+		defer func() { done <- recover() }()
+		result, err = work()
+	}()
+
+	select {
+	case failure := <-done:
+		if failure != nil {
+			panic(failure) // the main goroutine reports it with the exit code of a defect
+		}
+		return result, err
+	case <-ctx.Done():
+		return nothing, exit.With(reports.ExitInterrupted, ctx.Err())
+	}
+}
+
+func (f *checkFlags) readFiles() (d plan.Deployment, err error) {
+	if len(f.homes) > 0 {
+		if d.Home, err = plan.ReadHomes(f.homes); err != nil {
 			return d, exit.Usage("--home: %w", err)
 		}
 	}
@@ -184,8 +224,13 @@ func (f *checkFlags) read(c *cobra.Command) (d plan.Deployment, err error) {
 		}
 		d.Data = new(data.Without(redact.IsOfTests))
 	}
-	if f.target.IsReference() {
-		return d, nil
+	return d, nil
+}
+
+func (f *checkFlags) read(c *cobra.Command) (plan.Deployment, error) {
+	d, err := untilInterrupted(c.Context(), f.readFiles)
+	if err != nil || f.target.IsReference() {
+		return d, err
 	}
 	if err := f.target.Complete(); err != nil {
 		return d, err

@@ -25,7 +25,8 @@ func addCatalogue(p *plan.Plan) error {
 		r := c.Requirement
 		applies := p.Setup.IsCluster || !strings.HasPrefix(r.ID, "naming.cluster.")
 		if applies && r.Tier == requirements.Core {
-			p.Changes = append(p.Changes, plan.Entry{ID: r.ID, Text: fmt.Sprintf("%s %s: %s; %s: %s.", r.Description, from, c.Before, to, c.After)})
+			text := fmt.Sprintf("%s %s: %s; %s: %s.", r.Description, from, c.Before, to, c.After)
+			p.Changes = append(p.Changes, plan.Entry{ID: r.ID, Text: text})
 		}
 	}
 
@@ -41,7 +42,7 @@ func addCatalogue(p *plan.Plan) error {
 			isListed := slices.ContainsFunc(p.Defects, func(e plan.Entry) bool { return e.ID == d.ID })
 			if !isListed && !d.Affects(from) && conditions.MayMeet(d.Only) {
 				text := fmt.Sprintf("%s (%s) %s", d.Effect, d.Releases(), d.Workaround)
-				p.Defects = append(p.Defects, plan.Entry{ID: d.ID, Text: strings.TrimSpace(text)})
+				p.Defects = append(p.Defects, plan.Entry{ID: d.ID, Text: strings.TrimSpace(text), Summary: d.Effect})
 			}
 		}
 	}

@@ -2,6 +2,7 @@ package upgrade
 
 import (
 	"os"
+	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -13,19 +14,21 @@ import (
 )
 
 // writeRunbook writes the runbook of a plan, whose findings become steps as far as that runbook solves them.
-func (f *checkFlags) writeRunbook(p *plan.Plan, d plan.Deployment) error {
+// It returns a line that names the file for the platform of the user.
+func (f *checkFlags) writeRunbook(p *plan.Plan, d plan.Deployment) (string, error) {
 	if p.IsDowngrade() {
-		return exit.Usage("--runbook: expected an upgrade, found a downgrade: the runbook of the upgrade has its rollback")
+		return "", exit.Usage("--runbook: expected an upgrade, found a downgrade: the runbook of the upgrade has its rollback")
 	}
 
 	p.TakeRunbook()
 	book := runbook.Runbook{Deployment: f.describe(p.Setup, d)}
+	book.Home = runbook.HomeOf(d.Home, p.Steps[0].From.Exact())
 	if p.Setup.IsDatabaseAssumed {
 		book.Assumptions = append(book.Assumptions, "The servers are a cluster with MySQL. If they are not, add --target or --home.")
 	}
 
 	for i, s := range p.Steps {
-		hop := runbook.Hop{From: s.From.Exact(), To: s.To.Exact(), Schema: s.SQL, FindingsBack: plan.RollbackFindings(d, s.From, s.To)}
+		hop := runbook.Hop{From: s.From.Exact(), To: s.To.Exact(), Schema: s.SQL, Edits: s.Edits, FindingsBack: plan.RollbackFindings(d, s.From, s.To)}
 		for _, each := range p.Findings {
 			if each.Step == i+1 {
 				hop.Findings = append(hop.Findings, each)
@@ -44,10 +47,11 @@ func (f *checkFlags) writeRunbook(p *plan.Plan, d plan.Deployment) error {
 		err = book.Save(f.runbook, result)
 	}
 	if err != nil {
-		return exit.Usage("--runbook: expected a directory that can be written: %w", err)
+		return "", exit.Usage("--runbook: expected a directory that can be written: %w", err)
 	}
 
-	return nil
+	file := filepath.Join(f.runbook, book.Home.Platform.RunbookFile())
+	return strings.TrimSpace("Written, and not rehearsed: "+file+"\n"+book.Home.Mismatch()) + "\n", nil
 }
 
 // describe prefers what the running servers show to their files and their snapshot.

@@ -126,7 +126,7 @@ func findingsOf(observed []observation, release plan.Release) (findings []plan.F
 				ID: a.id, Level: a.level, Title: fmt.Sprintf("Nacos %s %s some of your items (%d).", release, a.does, len(items)),
 				Evidence: plan.ListItems(items), Next: a.next,
 			},
-			Items: &items, Source: "your data on the reference server for " + release.String(),
+			Consequence: plan.BreaksClients, Items: &items, Source: "your data on the reference server for " + release.String(),
 		})
 	}
 	return findings

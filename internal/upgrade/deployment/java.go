@@ -1,0 +1,67 @@
+package deployment
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+)
+
+// The facts of this file are from the Dockerfiles and the start scripts of nacos-group/nacos-docker.
+const (
+	imagesWithJava17    upgrade.Releases = "3.0.0.."
+	imagesWithCMS       upgrade.Releases = "1.4.6..1.4.8 2.2.3..2.5"
+	imagesWithUsualHeap upgrade.Releases = "1.4.3..1.4.8 2.0.3.."
+	usualHeap                            = "1g"
+)
+
+var (
+	// removedOption matches the usual options of Java 8 with which Java 17 does not start.
+	removedOption = regexp.MustCompile(`^-XX:[+-]?(UseConcMarkSweepGC|UseParNewGC|(Use)?CMS\w+|(Max)?PermSize|PrintGC(Date|Time)Stamps|` +
+		`UseGCLogFileRotation|NumberOfGCLogFiles|GCLogFileSize|PrintHeapAtGC|PrintTenuringDistribution|UseCGroupMemoryLimitForHeap)\b`)
+	otherCollector = regexp.MustCompile(`^-XX:\+Use(G1|Parallel|ParallelOld|Serial)GC$`)
+	heapSize       = regexp.MustCompile(`^(\d{1,12})([kmg]?)$`)
+)
+
+// RefusedOptions returns the options in a variable with which the Java of the image does not start, without their values.
+func (s *Server) RefusedOptions(variable string) (refused []string) {
+	words := strings.Fields(s.Node.Variables[variable].Text)
+
+	var pattern *regexp.Regexp
+	switch {
+	case imagesWithJava17.Contain(s.Version) && !slices.Contains(words, "-XX:+IgnoreUnrecognizedVMOptions"):
+		pattern = removedOption
+	case imagesWithCMS.Contain(s.Version):
+		pattern = otherCollector
+	default:
+		return nil
+	}
+
+	for _, word := range words {
+		if option := pattern.FindString(word); option != "" {
+			refused = append(refused, option)
+		}
+	}
+	return refused
+}
+
+// HasTooLargeInitialHeap reports whether JVM_XMS is above JVM_XMX. That happens if the user lowers only the maximum.
+func (s *Server) HasTooLargeInitialHeap() bool {
+	most := s.heapBytes("JVM_XMX")
+	return imagesWithUsualHeap.Contain(s.Version) && most > 0 && s.heapBytes("JVM_XMS") > most
+}
+
+// heapBytes returns 0 for a size that is not known.
+func (s *Server) heapBytes(variable string) float64 {
+	size := usualHeap
+	if v, isSet := s.Node.Variables[variable]; isSet {
+		size = strings.ToLower(v.Text)
+	}
+
+	found := heapSize.FindStringSubmatch(size)
+	if found == nil {
+		return 0
+	}
+	return float64(numberOf(found[1])) * map[string]float64{"": 1, "k": 1 << 10, "m": 1 << 20, "g": 1 << 30}[found[2]]
+}

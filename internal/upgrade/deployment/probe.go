@@ -1,0 +1,116 @@
+package deployment
+
+import (
+	"cmp"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+)
+
+// Probe is a probe of Kubernetes, or the health check of a service.
+type Probe struct {
+	// Name is its key in the definition.
+	Name string
+	// Port is 0 for a command that was not understood. Path is empty if a connection is enough. It lacks the query, which can be secret.
+	Port int
+	Path string
+	// Program is what a command runs to ask the server.
+	Program string
+	// ReadsBody is true if another program judges the answer, whatever its status is.
+	ReadsBody bool
+	// IsAwaited is false for a health check on which no other service depends.
+	IsAwaited bool
+}
+
+type podProbe struct {
+	HTTP *probeTarget `yaml:"httpGet"`
+	TCP  *probeTarget `yaml:"tcpSocket"`
+	Exec struct{ Command []string }
+}
+
+type probeTarget struct{ Host, Port, Path string }
+
+func (c podContainer) probes(n *Node) (all []Probe) {
+	byName := map[string]*podProbe{"startupProbe": c.Startup, "livenessProbe": c.Liveness, "readinessProbe": c.Readiness}
+
+	for _, name := range slices.Sorted(maps.Keys(byName)) {
+		defined := byName[name]
+		if defined == nil {
+			continue
+		}
+
+		p := n.parseProbe(strings.Join(defined.Exec.Command, " "))
+		p.Name = name
+		p.IsAwaited = true
+		if target := cmp.Or(defined.HTTP, defined.TCP); target != nil && n.isOwnHost(target.Host) {
+			p.Port = c.portNumber(target.Port)
+		}
+		if defined.HTTP != nil {
+			route, _, _ := strings.Cut(defined.HTTP.Path, "?")
+			p.Path = "/" + strings.TrimPrefix(route, "/")
+		}
+		all = append(all, p)
+	}
+	return all
+}
+
+func (p *project) healthCheck(n *Node) []Probe {
+	check := p.Services[n.Name].Healthcheck
+	command := textOf(check.Test)
+	if command == "" || command == "NONE" || textOf(check.Disable) == "true" {
+		return nil
+	}
+
+	probe := n.parseProbe(command)
+	probe.Name = "healthcheck"
+	probe.IsAwaited = p.awaited[n.Name]
+	return []Probe{probe}
+}
+
+var (
+	probeVariable = regexp.MustCompile(`\$\{(\w+)(?::?-([^}]*))?\}|\$(\w+)`)
+	// httpCommand and tcpCommand have groups for the program, the host, the port and the path.
+	httpCommand = regexp.MustCompile(`\b(curl|wget)\b.*[\s"'/@]([\w.-]+):(\d+)(/[\w./-]*)?(?:[?\s"';|>]|$)`)
+	tcpCommand  = regexp.MustCompile(`(?:\b(nc)\s+(?:-\w+\s+(?:\d+\s+)?)*|/dev/tcp/)([\w.-]+)[\s/](\d+)()`)
+	// exitsOnFailure matches the usual end of a command, which does not change its result.
+	exitsOnFailure = regexp.MustCompile(`\|\|\s*(exit\s+[1-9]\d*|false)\s*;?\s*$`)
+	hasMoreSteps   = regexp.MustCompile(`\|\||&&|[;\n]\s*\S|\$\(`)
+	failsOnStatus  = regexp.MustCompile(`\bwget\b|\s(--fail|-[a-zA-Z]*f)`)
+)
+
+// parseProbe understands one call of curl, wget or nc. It never runs the command.
+func (n *Node) parseProbe(command string) Probe {
+	command = probeVariable.ReplaceAllStringFunc(command, func(reference string) string {
+		found := probeVariable.FindStringSubmatch(reference)
+		name := found[1] + found[3]
+		if row, _ := upgrade.FindSetting(name); row.IsSecret || n.Variables[name].isSecret {
+			return reference
+		}
+		return cmp.Or(n.Variables[name].Text, found[2], reference)
+	})
+	command = exitsOnFailure.ReplaceAllString(strings.TrimSpace(command), "")
+
+	found := httpCommand.FindStringSubmatch(command)
+	isHTTP := found != nil
+	if !isHTTP {
+		found = tcpCommand.FindStringSubmatch(command)
+	}
+	if found == nil || hasMoreSteps.MatchString(command) || !n.isOwnHost(found[2]) {
+		return Probe{}
+	}
+
+	p := Probe{Program: found[1], Port: numberOf(found[3])}
+	needsSuccess := failsOnStatus.MatchString(command)
+	if isHTTP && (needsSuccess || strings.Contains(command, "|")) {
+		p.Path = cmp.Or(found[4], "/")
+		p.ReadsBody = !needsSuccess
+	}
+	return p
+}
+
+func (n *Node) isOwnHost(host string) bool {
+	return slices.Contains([]string{"", "localhost", "127.0.0.1", "0.0.0.0", n.Name, n.Definition.Container}, host)
+}

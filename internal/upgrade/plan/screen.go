@@ -1,0 +1,191 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports/finding"
+)
+
+const (
+	// screenLines leaves two lines of a terminal to the command.
+	screenLines = 22
+	// lineLength is the room for an item on one line.
+	lineLength = 130
+)
+
+func countLines(text string) int { return strings.Count(text, "\n") }
+
+func rendered(label string, items ...string) string {
+	var b strings.Builder
+	writeItems(&b, label, items...)
+	return b.String()
+}
+
+// firstScreen has the verdict, a line for each cause, and the catalogue. Problems are never left out, and the other lines share the room.
+func (p *Plan) firstScreen(room int) string {
+	screen := p.heading()
+	causes := p.distinctCauses()
+	room -= countLines(screen)
+
+	// A note that can stop the server may be counted here, because the verdict has its name.
+	reserved := countLines(p.catalogue(1))
+	for i, f := range causes {
+		line := rendered(f.label(), f.line())
+		needed := countLines(line) + min(1, len(causes)-1-i) + reserved
+		if !f.isProven && needed > room {
+			screen += rendered(string(finding.Note), fmt.Sprintf("Further notes: %d.", len(causes)-i))
+			room--
+			break
+		}
+
+		screen += line
+		room -= countLines(line)
+	}
+
+	entries := 3
+	for entries > 1 && countLines(p.catalogue(entries)) > room {
+		entries--
+	}
+	return screen + p.catalogue(entries)
+}
+
+func (p *Plan) heading() string {
+	text := fmt.Sprintf("Upgrade from Nacos %s", p.Steps[0].From)
+	for _, s := range p.Steps[1:] {
+		text += fmt.Sprintf(" through %s", s.From)
+	}
+	text += fmt.Sprintf(" to %s\n", p.Steps[len(p.Steps)-1].To) + rendered("verdict", p.verdict()+" "+p.counts())
+
+	if facts := p.Steps[0].Old; facts != nil {
+		text += rendered("now", describeFacts(*facts))
+	}
+	return text
+}
+
+// counts counts the causes, as the screen lists them.
+func (p *Plan) counts() string {
+	counts := map[finding.Level]int{}
+	for _, f := range p.distinctCauses() {
+		counts[f.Level]++
+	}
+
+	text := fmt.Sprintf("Problems: %d. Notes: %d.", counts[finding.Problem], counts[finding.Note])
+	if counts[InRunbook] > 0 {
+		text += fmt.Sprintf(" Steps of the runbook: %d.", counts[InRunbook])
+	}
+	return text
+}
+
+// distinctCauses returns the findings, worst first. It leaves out a finding whose names a worse finding already has, because one edit
+// ends both findings.
+func (p *Plan) distinctCauses() (causes []Finding) {
+	sorted := slices.Clone(p.Findings)
+	slices.SortStableFunc(sorted, func(a, b Finding) int { return slices.Compare(a.rank(), b.rank()) })
+
+	isShown := map[string]bool{}
+	for _, f := range sorted {
+		keys := f.names()
+		if len(keys) == 0 {
+			keys = []string{f.line()}
+		}
+
+		if slices.ContainsFunc(keys, func(key string) bool { return !isShown[key] }) {
+			causes = append(causes, f)
+		}
+		for _, key := range keys {
+			isShown[key] = true
+		}
+	}
+	return causes
+}
+
+// rank puts the problems first. Last come the notes that the runbook takes care of, and the notes that guess at settings without any file.
+func (f Finding) rank() []int {
+	group := 2
+	switch {
+	case f.Level == finding.Problem:
+		group = 0
+	case f.isProven:
+		group = 1
+	case f.Level == InRunbook || f.lacksHome:
+		group = 3
+	}
+	return []int{group, slices.Index(consequences, f.Consequence), int(truthOf(f.IsUncertain)), -len(f.names())}
+}
+
+func (f Finding) label() string {
+	if f.Level == finding.Problem {
+		return "to solve"
+	}
+	return string(f.Level)
+}
+
+var possibly = map[Consequence]string{DoesNotStart: "may not start", LosesData: "may lose data", BreaksClients: "may break clients"}
+
+// line has the consequence, the names and the summary. A note has only the names that fit on one line.
+func (f Finding) line() string {
+	consequence := string(f.Consequence)
+	if !f.isProven {
+		consequence = cmp.Or(possibly[f.Consequence], consequence)
+	}
+
+	line := consequence + ": " + cmp.Or(f.summary, f.Title)
+	names := ""
+	for count := range min(len(f.names()), 8) {
+		more := ": " + plaintext.List(f.names(), ", ", count+1)
+		if count == 0 || f.isProven || len(line+more) <= lineLength {
+			names = more
+		}
+	}
+	return strings.TrimSuffix(line, ".") + names
+}
+
+// catalogue has a sentence for each of the first changes and defects.
+func (p *Plan) catalogue(most int) string {
+	return rendered("change", firstEntries(p.Changes, most)...) + rendered("defect", firstEntries(p.Defects, most)...)
+}
+
+func firstEntries(entries []Entry, most int) (lines []string) {
+	for i, e := range entries[:min(len(entries), most)] {
+		rest := ""
+		if i == most-1 && len(entries) > most {
+			rest = fmt.Sprintf(" (%d more)", len(entries)-most)
+		}
+		lines = append(lines, plaintext.Cut(cmp.Or(e.Summary, e.Text), 2*lineLength-30)+rest)
+	}
+	return lines
+}
+
+// ShortText returns one screen for a plan without problems: the verdict, the notes, and what was not examined.
+func (p *Plan) ShortText() string {
+	end := ""
+	for _, summary := range p.summarizeSettings() {
+		end += rendered("settings", plaintext.Cut(summary, lineLength-2))
+	}
+	if p.Move != "" {
+		end += rendered("instead", shortMoveAdvice)
+	}
+	if slices.ContainsFunc(p.Steps, func(s Step) bool { return !s.Rehearsed }) {
+		end += "Not every step was rehearsed on real servers with these versions and this setup.\n"
+	}
+	last := p.conclusion() + "\nAll notes with what to do, and the steps: --verbose\n"
+
+	const ampleRoom = 2 * screenLines
+	whole := p.firstScreen(ampleRoom) + end + "Not examined\n" + rendered("       -", p.NotExamined...) + last
+	if countLines(whole) <= screenLines {
+		return whole
+	}
+
+	var subjects []string
+	for _, item := range p.NotExamined {
+		subject, _, _ := strings.Cut(item, ": name ")
+		subjects = append(subjects, subject)
+	}
+
+	end += rendered("Not examined:", plaintext.Cut(strings.Join(subjects, " | "), 2*lineLength-40)) + last
+	return p.firstScreen(screenLines-countLines(end)) + end
+}
