@@ -369,7 +369,7 @@ func (p *project) container(name string) *Node {
 		p.readDockerfile(n, *s.Build)
 	}
 
-	n.Definition = Definition{Kind: ComposeService, Dir: p.dir, Container: textOf(s.ContainerName)}
+	n.Definition = Definition{Kind: ComposeService, Dir: p.dir, Image: s.Image, Container: textOf(s.ContainerName)}
 	n.SharesNetwork = s.NetworkMode != "" && s.NetworkMode != "bridge"
 	n.published = p.published
 

@@ -57,6 +57,9 @@ func (s *Server) MissingForDatabase() (names []string) {
 		if !v.IsSet() {
 			names = append(names, v.Name)
 		}
+		if v.Origin == FromImage && v.Text == "" && !v.IsChosen() { // the account has no default in the image
+			names = append(names, v.Placeholders...)
+		}
 	}
 	return names
 }

@@ -24,6 +24,8 @@ type Definition struct {
 	// Overrides are files beside the Compose files that were not read, and seem to change the same service.
 	Overrides []string
 
+	// Image is the name in the definition, which differs from the image of the node if a Dockerfile builds it.
+	Image                string
 	Namespace, Container string
 	// Replicas is 0 if it is not known.
 	Replicas int

@@ -195,20 +195,20 @@ func decode(name, content string) (string, error) {
 	return lineEnds.Replace(text), err
 }
 
-// KnownImage returns the image, or "" if a part of its name is not known.
+// KnownImage returns the image in the definition, or "" if a part of its name is not known.
 func (n *Node) KnownImage() string {
-	if isUnknown(n.Image) {
+	if isUnknown(n.Definition.Image) {
 		return ""
 	}
-	return n.Image
+	return n.Definition.Image
 }
 
-var imageVersion = regexp.MustCompile(`^([^@]*):v?\d+(?:\.\d+){1,3}(-slim)?[^/]*$`)
+var imageVersion = regexp.MustCompile(`^([^@]+?)(?::[^/@]*?(-slim)?)?(?:@.*)?$`)
 
 // ImageOf returns the image of another version in the same repository, or else the official image.
 func ImageOf(image, version string) string {
 	found := imageVersion.FindStringSubmatch(image)
-	if found == nil {
+	if found == nil || isUnknown(image) {
 		return "nacos/nacos-server:v" + version
 	}
 	return found[1] + ":v" + version + found[2]

@@ -107,7 +107,7 @@ func (p pod) container(c podContainer) *Node {
 	n.SharesNetwork = p.spec.HostNetwork || len(p.spec.Containers) > 1
 	n.Definition = Definition{
 		Kind: p.workload.Kind, Namespace: p.workload.Metadata.Namespace, Container: c.Name, Replicas: numberOf(p.workload.Spec.Replicas),
-		parts: []part{{p.workload.file, cmp.Or(c.source, &yaml.Node{})}},
+		Image: c.Image, parts: []part{{p.workload.file, cmp.Or(c.source, &yaml.Node{})}},
 	}
 
 	if p.spec.EnableServiceLinks == nil || *p.spec.EnableServiceLinks {

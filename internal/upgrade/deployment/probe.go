@@ -77,8 +77,10 @@ var (
 	tcpCommand  = regexp.MustCompile(`(?:\b(nc)\s+(?:-\w+\s+(?:\d+\s+)?)*|/dev/tcp/)([\w.-]+)[\s/](\d+)()`)
 	// exitsOnFailure matches the usual end of a command, which does not change its result.
 	exitsOnFailure = regexp.MustCompile(`\|\|\s*(exit\s+[1-9]\d*|false)\s*;?\s*$`)
-	hasMoreSteps   = regexp.MustCompile(`\|\||&&|[;\n]\s*\S|\$\(`)
-	failsOnStatus  = regexp.MustCompile(`\bwget\b|\s(--fail|-[a-zA-Z]*f)`)
+	// account matches an option of curl whose value can look like an address.
+	account       = regexp.MustCompile(`\s(-u|--user)\s+\S+`)
+	hasMoreSteps  = regexp.MustCompile(`\|\||&&|[;\n]\s*\S|\$\(`)
+	failsOnStatus = regexp.MustCompile(`\bwget\b|\s(--fail|-[a-zA-Z]*f)`)
 )
 
 // parseProbe understands one call of curl, wget or nc. It never runs the command.
@@ -91,6 +93,7 @@ func (n *Node) parseProbe(command string) Probe {
 		}
 		return cmp.Or(n.Variables[name].Text, found[2], reference)
 	})
+	command = account.ReplaceAllString(command, "")
 	command = exitsOnFailure.ReplaceAllString(strings.TrimSpace(command), "")
 
 	found := httpCommand.FindStringSubmatch(command)

@@ -23,7 +23,7 @@ var consequences = []Consequence{DoesNotStart, LosesData, BreaksClients, Other}
 // cause is one thing that a rule has found.
 type cause struct {
 	holds truth
-	// name is the variable, property, table or file. It is empty for the result of a probe.
+	// name is the variable, property, table or file. It can be empty.
 	name     string
 	evidence string
 	edits    []Edit
@@ -46,7 +46,7 @@ var finders = map[string]finder{
 
 // causes returns what the probe of a rule finds.
 func (r rule) causes(u transition) []cause {
-	all := []cause{{holds: yes, evidence: fmt.Sprintf("a change from %s to %s", u.from, u.to)}}
+	all := []cause{{holds: yes, name: r.About, evidence: fmt.Sprintf("a change from %s to %s", u.from, u.to)}}
 	if find := finders[r.Probe]; find != nil {
 		all = find(u, r.Names)
 	} else if r.Probe != "" {
@@ -54,6 +54,17 @@ func (r rule) causes(u transition) []cause {
 	}
 
 	return slices.DeleteFunc(all, func(c cause) bool { return c.holds == no || u.demanded[r.Title+c.name] })
+}
+
+// namesOf returns the names of the causes that are certain, or of all causes if none is certain.
+func namesOf(causes []cause) (names []string) {
+	hasCertain := slices.ContainsFunc(causes, func(c cause) bool { return c.holds == yes })
+	for _, c := range causes {
+		if c.name != "" && (c.holds == yes || !hasCertain) {
+			names = withNew(names, []string{c.name})
+		}
+	}
+	return names
 }
 
 // settingName returns the name under which the user sets a property: its variable, if it has one.

@@ -62,17 +62,20 @@ func (u transition) editKey(action Action, key, name, line string) []Edit {
 	return []Edit{{Position: u.after.Node.KeyPosition(key), Action: action, Name: name, Text: line}}
 }
 
-func (u transition) editImage() []Edit {
-	if u.Home == nil || !u.after.Node.IsDefined() || u.after.Node.Version() == u.to.Exact() {
+func (u transition) editImage() (edits []Edit) {
+	if !u.isDefined() || (u.first && u.after.Node.Version() == u.to.Exact()) {
 		return nil
 	}
 
-	image := deployment.ImageOf(u.after.Node.KnownImage(), u.to.Exact())
-	if u.after.Node.IsBuilt {
-		at := deployment.Position{File: "the Dockerfile of " + u.after.Node.Name}
-		return []Edit{{Position: at, Action: Change, Name: "FROM", Text: "FROM " + image}}
+	n := u.after.Node
+	if n.IsBuilt {
+		at := deployment.Position{File: "the Dockerfile of " + n.Name}
+		edits = []Edit{{Position: at, Action: Change, Name: "FROM", Text: "FROM " + deployment.ImageOf(n.Image, u.to.Exact())}}
 	}
-	return u.editKey(Change, "image", "image", "image: "+image)
+	if n.Definition.Image != "" {
+		edits = append(edits, u.editKey(Change, "image", "image", "image: "+deployment.ImageOf(n.Definition.Image, u.to.Exact()))...)
+	}
+	return edits
 }
 
 // editOptions adds the options with which containers can join a cluster of 1.x.

@@ -19,6 +19,8 @@ func withFiles(t *testing.T, files ...string) Deployment {
 	return Deployment{Home: home}
 }
 
+const databaseVariables = "MYSQL_SERVICE_HOST=db, MYSQL_SERVICE_DB_NAME=nacos"
+
 const dataVolume = "volumes: ['data:/home/nacos/data']"
 
 // withServices takes the fields of each service.
@@ -31,7 +33,7 @@ func withServices(t *testing.T, services ...string) Deployment {
 }
 
 func TestAClusterNeedsItsPlatform(t *testing.T) {
-	const without, with = "environment: [MYSQL_SERVICE_HOST=db]", "environment: [MYSQL_SERVICE_HOST=db, SPRING_DATASOURCE_PLATFORM=mysql]"
+	const without, with = "environment: [" + databaseVariables + "]", "environment: [" + databaseVariables + ", SPRING_DATASOURCE_PLATFORM=mysql]"
 	expectPlan(t, withServices(t, without), "2.0.4", "2.2.3", MissingPlatform)
 	expectPlan(t, withServices(t, without), "2.0.4", "2.1.2", "")
 	expectPlan(t, withServices(t, with), "2.0.4", "2.2.3", "", "!names the platform")
@@ -43,13 +45,13 @@ func TestAClusterNeedsItsPlatform(t *testing.T) {
 }
 
 func TestAChangedFactNeedsNoRule(t *testing.T) {
-	d := withServices(t, "environment: [MODE=standalone, SPRING_SQL_INIT_PLATFORM=mysql], "+dataVolume)
+	d := withServices(t, "environment: [MODE=standalone, SPRING_SQL_INIT_PLATFORM=mysql, "+databaseVariables+"], "+dataVolume)
 	expectPlan(t, d, "2.1.2", "2.2.3", "deployment-change", "storage: embedded in 2.1.2, and mysql in 2.2.3")
 	expectPlan(t, d, "2.2.3", "2.3.0", "", "!another mode")
 }
 
 func TestASingleServerIsKnownFromItsVariableOrItsSnapshot(t *testing.T) {
-	expectPlan(t, withServices(t, "environment: [MODE=standalone]"), "2.0.3", "2.2.3", "data-volume derby", "!assumes one", "starts empty")
+	expectPlan(t, withServices(t, "environment: [MODE=standalone]"), "2.0.3", "2.2.3", "data-volume", "restore it to a new server", "!assumes one", "starts empty")
 	expectPlan(t, withServices(t, "environment: [MODE=standalone], volumes: ['data:/home/nacos/data']"), "2.1.2", "2.2.3", "", "!starts empty")
 
 	data := &snapshot.Snapshot{Seed: seed.Seed{Snapshot: &seed.Snapshot{Mode: deployment.Standalone}}}
@@ -58,9 +60,9 @@ func TestASingleServerIsKnownFromItsVariableOrItsSnapshot(t *testing.T) {
 
 func TestTheImageOf3NeedsItsVariables(t *testing.T) {
 	const mounted = "volumes: ['./own.properties:/home/nacos/conf/application.properties']"
-	expectPlan(t, withServices(t, mounted), "2.5.1", "3.0.3", "image-variables", "NACOS_AUTH_TOKEN is not set")
+	expectPlan(t, withServices(t, mounted+", environment: [EMBEDDED_STORAGE=embedded]"), "2.5.1", "3.0.3", "image-variables", "NACOS_AUTH_TOKEN is not set")
 	expectPlan(t, withServices(t, mounted+", env_file: missing"), "2.5.1", "3.0.3", "", "!No problem was found")
-	expectPlan(t, withServices(t, mounted+", environment: [NACOS_AUTH_TOKEN, NACOS_AUTH_IDENTITY_KEY=a, NACOS_AUTH_IDENTITY_VALUE=b]"),
+	expectPlan(t, withServices(t, mounted+", environment: [EMBEDDED_STORAGE=embedded, NACOS_AUTH_TOKEN, NACOS_AUTH_IDENTITY_KEY=a, NACOS_AUTH_IDENTITY_VALUE=b]"),
 		"2.5.1", "3.0.3", "", "!The new image exits")
 }
 
@@ -73,7 +75,7 @@ func TestPublishedPorts(t *testing.T) {
 		expectPlan(t, withServices(t, "environment: [MODE=standalone], ports: ["+ports+"], "+dataVolume), "1.4.8", "2.0.4", "", phrase)
 	}
 
-	const manifest = "kind: Pod\nmetadata: {labels: {a: b}}\nspec: {containers: [{image: nacos-server}]}\n---\n" +
+	const manifest = "kind: Pod\nmetadata: {labels: {a: b}}\nspec: {containers: [{image: nacos-server, env: [{name: EMBEDDED_STORAGE, value: embedded}]}]}\n---\n" +
 		"kind: Service\nmetadata: {name: nacos-console}\nspec: {ports: [{port: 8848}], "
 	for fields, phrase := range map[string]string{"selector: {a: b}": "and not 9848", "selector: {a: c}": fine, "selector: {a: b}, clusterIP: None": fine} {
 		expectPlan(t, withFiles(t, "a.yaml", manifest+fields+"}"), "2.4.3", "2.5.1", "", phrase)
@@ -120,7 +122,7 @@ func TestADumpMustBeWhole(t *testing.T) {
 }
 
 func TestDataWithoutAVolume(t *testing.T) {
-	const single, onMySQL = "environment: [MODE=standalone], ", "environment: [MODE=standalone, SPRING_DATASOURCE_PLATFORM=mysql], "
+	const single, onMySQL = "environment: [MODE=standalone], ", "environment: [MODE=standalone, SPRING_DATASOURCE_PLATFORM=mysql, " + databaseVariables + "], "
 	const ofRaft = "a new container lacks them"
 	expect := func(d Deployment, problems string, phrases ...string) {
 		t.Helper()
@@ -142,8 +144,8 @@ func TestTheFirstScreenHasWhatMatters(t *testing.T) {
 	g := NewWithT(t)
 	p := NewPlan(withServices(t, "env_file: missing"), mustParse(t, "1.4.8"), mustParse(t, "3.2.2"))
 	p.Findings = nil
-	p.Changes = []Entry{{ID: "a-change"}}
-	p.Defects = []Entry{{ID: "a-defect"}}
+	p.Changes = []Entry{{Text: "a-change"}}
+	p.Defects = []Entry{{Text: "a-defect"}}
 
 	for i := range 30 {
 		id := fmt.Sprint("finding-", i)
@@ -152,13 +154,15 @@ func TestTheFirstScreenHasWhatMatters(t *testing.T) {
 
 		for j := range p.Findings {
 			p.Findings[j].Level = finding.Note
+			p.Findings[j].isProven = false
 		}
 		g.Expect(strings.Count(p.ShortText(), "\n")).To(BeNumerically("<=", screenLines), p.ShortText())
 
 		for j := range p.Findings {
 			p.Findings[j].Level = finding.Problem
+			p.Findings[j].isProven = true
 		}
-		screen := strings.Join(strings.Split(p.Text(), "\n")[:screenLines], " ")
-		g.Expect(screen).To(MatchRegexp(`Problems: .*Not resolved(.*finding-){%d}.*a-change.*a-defect`, i+1))
+		screen := strings.Join(strings.Fields(p.firstScreen(screenLines)), " ")
+		g.Expect(screen).To(MatchRegexp(`the file missing.*Problems: (.*finding-){%d}.*a-change.*a-defect`, i+1))
 	}
 }

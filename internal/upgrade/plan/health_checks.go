@@ -43,7 +43,7 @@ var (
 
 const (
 	// releasesWithStartPage answer at the context path of the main port. In Nacos 3, that is NacosConsolePathTipFilter.
-	releasesWithStartPage upgrade.Releases = "..2.5 3.0.2.."
+	releasesWithStartPage upgrade.Releases = "..2.5 3.0.3.."
 	// imagesWithOnlyCurl are built on Ubuntu, and their Dockerfile installs neither wget nor nc.
 	imagesWithOnlyCurl upgrade.Releases = "3.2.0.."
 )
@@ -138,7 +138,7 @@ func (u transition) servesPath(whole string, isConsole bool) truth {
 	setting := u.property("server.servlet.context-path", "nacos.server.contextPath")
 	contextPath := u.after.ContextPath()
 	if isConsole {
-		setting = u.property("nacos.console.contextPath")
+		setting = u.property("server.servlet.context-path", "nacos.console.contextPath") // the name of Nacos 2 reaches both ports
 		contextPath = setting.text
 	}
 

@@ -38,3 +38,57 @@ func TestRoutesAreCurrent(t *testing.T) {
 	}
 	golden.Check(t, "routes.txt", table)
 }
+
+func TestHealthChecks(t *testing.T) {
+	const (
+		curl = "curl -fsS http://localhost:"
+		old  = curl + "8848/nacos/v1/console/health/liveness"
+	)
+
+	for _, c := range []struct{ to, command, variable, starts string }{
+		{"2.5.1", old + " || exit 1", "", startsYes},
+		{"3.0.3", old + "?accessToken=" + key, "", startsNo},
+		{"3.0.3", old + " || true", "", startsUnknown},
+		{"3.0.3", old, "NACOS_CORE_API_COMPATIBILITY_CONSOLE_ENABLED=true", startsNo},
+		{"3.0.3", curl + "8080/v1/console/health/liveness", "NACOS_CORE_API_COMPATIBILITY_CONSOLE_ENABLED=true", startsYes},
+		{"3.0.3", curl + "8080/v1/console/health/liveness", "", startsNo},
+		{"3.2.2", "curl localhost:8848/nacos/v1/console/health/liveness", "", startsYes}, // any status will do
+		{"3.2.2", curl + "8080/v3/console/health/readiness", "", startsYes},
+		{"3.2.2", curl + "8080/v3/console/health/readiness", "NACOS_DEPLOYMENT_TYPE=server", startsNo},
+		{"3.2.2", curl + "8080/nacos/v3/console/health/readiness", "", startsNo},
+		{"3.2.2", curl + "8848/nacos/", "", startsYes},
+		{"2.5.1", curl + "8848/nacos/v3/admin/core/state/liveness", "", startsNo},
+		{"2.5.1", curl + "8848/nacos/actuator/health", "", startsYes},
+		{"3.2.2", curl + "8848/nacos/actuator/health", "", startsNo},
+		{"3.2.2", curl + "8848/nacos/actuator/health", "MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE=health", startsYes},
+		{"2.5.1", curl + "8848/nacos/of/a/plugin", "", startsUnknown},
+		{"2.5.1", old, "SERVER_SERVLET_CONTEXTPATH=/other", startsNo},
+		{"2.5.1", old, "NACOS_APPLICATION_PORT=9000", startsNo},
+		{"2.5.1", old, "NACOS_APPLICATION_PORT", startsUnknown},
+		{"2.5.1", curl + "$${NACOS_APPLICATION_PORT}/nacos", "NACOS_APPLICATION_PORT=9000", startsYes},
+		{"2.5.1", "nc -z -w 2 localhost 9848", "", startsYes},
+		{"1.4.8", "echo > /dev/tcp/127.0.0.1/9848", "", startsNo},
+		{"3.2.2", "wget -q http://localhost:8080/", "", startsUnknown},
+		{"2.5.1", "curl -f http://proxy:80/", "", startsUnknown},
+	} {
+		file := definition(c.variable, "") + "    healthcheck: {test: '" + c.command + "'}\n  shop: {depends_on: {a: {condition: service_healthy}}}"
+		p := NewPlan(withFiles(t, "compose.yaml", file), mustParse(t, c.to), mustParse(t, c.to))
+
+		NewWithT(t).Expect(p.Starts()).To(Equal(c.starts), "%+v", c)
+		NewWithT(t).Expect(p.Text()).NotTo(ContainSubstring(key))
+	}
+}
+
+func TestProbesOfAPod(t *testing.T) {
+	const pod = "kind: Pod\nspec: {containers: [{image: nacos-server, env: [{name: EMBEDDED_STORAGE, value: embedded}], " +
+		"ports: [{name: web, containerPort: 8848}], %s]}"
+
+	for rest, problems := range map[string]string{
+		"startupProbe: {httpGet: {port: web, path: nacos/v2/console/health/readiness}}}": "",
+		"livenessProbe: {httpGet: {port: web, path: /nacos/v3/admin/core/state}}}":       "probe",
+		"readinessProbe: {tcpSocket: {port: 8080}}}":                                     "probe",
+		"readinessProbe: {tcpSocket: {port: 8080}}}, {image: nginx}":                     "",
+	} {
+		expectPlan(t, withFiles(t, "a.yaml", fmt.Sprintf(pod, rest)), "2.4.3", "2.5.1", problems)
+	}
+}

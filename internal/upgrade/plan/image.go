@@ -141,6 +141,7 @@ func tooLargeHeap(u transition, _ []string) []cause {
 }
 
 // missingDatabase is not certain of a host that Kubernetes can supply from a Service, such as MYSQL_SERVICE_HOST from the Service mysql.
+// Nor is it certain of the account, which only the database can refuse, unless the address is missing too.
 func missingDatabase(u transition, _ []string) (all []cause) {
 	if u.knowsAllSources() != yes || !u.after.NeedsDatabase() {
 		return nil
@@ -149,7 +150,9 @@ func missingDatabase(u transition, _ []string) (all []cause) {
 	isPod := u.after.Node.Definition.Kind != deployment.ComposeService
 	for _, name := range u.after.MissingForDatabase() {
 		mayBeLink := isPod && strings.HasSuffix(name, "_SERVICE_HOST")
-		holds := max(maybe, truthOf(!mayBeLink))
+		isAccount := name == "MYSQL_SERVICE_USER" || name == "MYSQL_SERVICE_PASSWORD"
+		lacksMore := slices.ContainsFunc(all, func(c cause) bool { return c.holds == yes })
+		holds := max(maybe, truthOf(lacksMore || (!mayBeLink && !isAccount)))
 		all = append(all, cause{holds: holds, name: name, evidence: name + " is not set", edits: u.set(name, u.wanted(name))})
 	}
 	return all

@@ -214,22 +214,20 @@ func (p *Plan) addFinding(r rule, u transition, step int) (edits []Edit) {
 	needsUser := u.isDefined() && f.Consequence == DoesNotStart
 	f.IsSolvedByRunbook = step == 0 || hasStatements || (!f.IsUncertain && r.Runbook && !needsUser)
 
-	var names []string
+	if names := namesOf(causes); len(names) > 0 {
+		f.Names = &names
+	}
 	for _, c := range causes {
-		name := cmp.Or(c.name, r.About)
-		if name != "" && (c.holds == yes || f.IsUncertain) {
-			names = withNew(names, []string{name})
-			f.Names = &names
-		}
 		if c.holds == yes {
 			edits = append(edits, c.edits...)
 		}
 
+		// The tables are left out of what is demanded, because a later step can need more of the same table.
 		switch {
 		case f.Consequence != DoesNotStart || f.lacksHome || c.failsLater:
 		case !f.isProven || c.holds != yes:
-			p.StartDependsOn = withNew(p.StartDependsOn, []string{name})
-		case c.name != "" && u.demanded != nil && r.Probe != schemaProbe:
+			p.StartDependsOn = withNew(p.StartDependsOn, []string{c.name})
+		case finders[r.Probe] != nil && r.Probe != schemaProbe && u.demanded != nil:
 			u.demanded[r.Title+c.name] = true
 		}
 	}

@@ -26,7 +26,7 @@ func TestThePortsOfAllNodes(t *testing.T) {
 		{205, 300, "a:8848\na:8858", "", yes, "port 8080"},
 		{205, 300, "a:8848\na:8858", "nacos.console.port=8081", maybe, "port 8081"},
 		{205, 300, "", "server.port=9080", yes, "for Raft, and by the console"},
-		{300, 301, "a:8848\na:8858", "", no, ""},
+		{300, 301, "a:8848\na:8858", "", yes, "port 8080"},
 	} {
 		d := withHome(t, c.properties, "conf/cluster.conf", c.members)
 		found, evidence := conflictingPorts(d.firstSteps(c.from.newest(), c.to.newest())[0], nil)

@@ -10,7 +10,7 @@
 #   defect    the id of the cause in the catalogue of requirements. The old or the new version must have that defect.
 #             In the title, {releases} stands for its releases.
 #   consequence  does not start, loses data, breaks clients, or other
-#   summary   the line on the first screen, which the names of the causes follow; the title by default
+#   summary   the line on the first screen; the title by default. The names of the causes follow a colon, or replace a final {names}
 #   about     the name of the cause, if the probe gives no names
 #   source    classes and files are those of alibaba/nacos; "measured" is on real servers
 #
@@ -157,7 +157,7 @@ rules:
     probe: property is off
     names: [nacos.core.support.upgrade.from.1x]
     consequence: loses data
-    summary: Nacos 2.1 takes over the data of 1.x only with
+    summary: Nacos 2.1 takes over the data of 1.x only with {names}
     title: Nacos 2.1 takes over the data of 1.x only with a setting.
     next: Set it to true on every node.
     source: UpgradeJudgement of 2.1.0
@@ -327,7 +327,7 @@ rules:
     runbook: true
     probe: missing variables
     consequence: does not start
-    summary: The image exits without
+    summary: The image exits without {names}
     title: The new image exits without the variables for the token secret and the server identity, also if authentication is off.
     next: Set them, the same on every node. The images of Nacos 3 demand them even if mounted properties have the values.
     source: docker-startup.sh of the images since 3.0.0
@@ -338,7 +338,7 @@ rules:
     probe: data without a volume
     names: [removal]
     consequence: loses data
-    summary: A new container starts empty, without a volume for
+    summary: A new container starts empty, without a volume for {names}
     title: All data is inside the container, so a new container starts empty.
     next: Save it with nacos-tck snapshot --contents, and mount a volume. The runbook for Compose carries the data over.
     source: the definition of the container
@@ -391,7 +391,7 @@ rules:
   - id: settings-file
     probe: ignored file
     consequence: other
-    summary: The new image ignores all settings in
+    summary: The new image ignores all settings in {names}
     title: The new image ignores a mounted file, whatever settings it has.
     next: Move its settings to the variables of the container or to conf/application.properties, and remove the mount.
     source: docker-startup.sh of the images; nacos-group/nacos-docker#188
@@ -400,7 +400,7 @@ rules:
     probe: failing probes
     names: [awaited]
     consequence: does not start
-    summary: The server counts as started only if it answers
+    summary: The server counts as started only if it answers its {names}
     title: A probe asks for a port or a route that the new version lacks. The pod is then restarted or never ready, and services that wait
       for a healthy server never start.
     next: Change it together with the image.
@@ -408,27 +408,27 @@ rules:
   - <<: *probe
     names: []
     consequence: other
-    summary: The container is healthy only if the server answers
+    summary: The container is healthy only if the server answers its {names}
     title: The health check asks for a port or a route that the new version lacks, so the container stays unhealthy.
   - id: java-options
     probe: Java options
     names: [JAVA_OPT, JAVA_TOOL_OPTIONS, _JAVA_OPTIONS]
     consequence: does not start
-    summary: The Java of the image refuses options in
+    summary: The Java of the image refuses options in {names}
     title: The Java of the new image does not start with some of your options.
     next: Remove them. The images of Nacos 3 have Java 17. The script of 1.4.6–1.4.8 and 2.2.3–2.5 chooses the collector CMS.
     source: measured on Java 8 and 17; docker-startup.sh of the images
   - id: java-options
     probe: heap
     consequence: does not start
-    summary: The initial heap is above JVM_XMX
+    summary: Java refuses a JVM_XMX below {names}
     title: Java does not start with an initial heap above its maximum.
     next: Set JVM_XMS to at most JVM_XMX.
     source: measured on 2.0.4; the Dockerfile of the images
   - id: missing-database
     probe: missing database
     consequence: does not start
-    summary: The database lacks
+    summary: The connection to the database needs {names}
     title: The server needs an external database, and lacks settings for it.
     next: Set them. For embedded storage, name no platform, and set MODE=standalone or EMBEDDED_STORAGE=embedded.
     source: measured on 2.5.1; ExternalDataSourceProperties
@@ -747,7 +747,7 @@ rules:
     probe: settings
     names: [refused]
     consequence: does not start
-    summary: The new version refuses the value of
+    summary: The new version refuses the value of {names}
     title: The new version does not start with the values of some settings.
     next: Correct these values on every node.
     source: the code that reads each setting
@@ -755,7 +755,7 @@ rules:
     names: [fails later]
     level: note
     consequence: breaks clients
-    summary: The new version fails when it uses the value of
+    summary: The new version fails when it uses the value of {names}
     title: The new version fails as soon as it uses the values of some settings.
   - <<: *settings
     id: tomcat-basedir
@@ -780,7 +780,7 @@ rules:
     if: [authentication]
     level: note
     consequence: breaks clients
-    summary: Running clients must log in again, with another key from
+    summary: Running clients must log in again, with another key from {names}
     title: The new version signs tokens with another key, so running clients are locked out (403) until they log in again.
     next: Give both versions the present key in standard Base64. If the old version takes the secret as plain text, encode that text.
       Otherwise remove what it ignores, such as the last of 69 characters. Or restart the clients.
@@ -798,14 +798,14 @@ rules:
     names: [dropped]
     level: note
     consequence: other
-    summary: The new version ignores
+    summary: The new version ignores {names}
     title: The new version ignores values that you have set.
     next: Check whether you depend on them.
   - <<: *settings
     id: settings-file
     names: [dropped file]
     consequence: breaks clients
-    summary: The new image ignores init.d/custom.properties, with
+    summary: The new image ignores init.d/custom.properties, with {names}
     title: The new image does not read init.d/custom.properties, and so loses settings of the database, the login or the addresses.
     next: Move all its settings to the variables of the container, or to conf/application.properties.
     source: docker-startup.sh of the images; nacos-group/nacos-docker#188
@@ -815,14 +815,14 @@ rules:
     runbook: true
     names: [vital old name]
     consequence: breaks clients
-    summary: The new version has a new name for
+    summary: The new version has a new name for {names}
     title: The new version reads some of your settings under new names.
     next: Move each value to the new name, and remove the old name.
   - {<<: *renamed, names: [old name], level: note, consequence: other}
   - <<: *renamed
     names: [fatal name]
     consequence: does not start
-    summary: The console of Nacos 3 fails with any value of
+    summary: The console of Nacos 3 fails with any value of {names}
     title: Nacos 3 also gives server.port to its console, which then fails to start ("Port 8848 was already in use").
     source: measured on 3.0.3; nacos-console.properties
   - <<: *renamed
@@ -863,7 +863,7 @@ rules:
     to: {since: 2.1.0}
     names: [default, metrics]
     consequence: other
-    summary: /actuator/prometheus is off without
+    summary: /actuator/prometheus is off without {names}
     title: Nacos 2.0 serves /actuator/prometheus by default, and later releases do not.
     next: If Prometheus reads that route, set management.endpoints.web.exposure.include=prometheus on every node.
     source: measured from 2.0.4 to 2.5.1; the application.properties inside nacos-server.jar of 2.0.4 and 2.1.0
@@ -887,7 +887,7 @@ rules:
     probe: missing secret
     names: [nacos.core.auth.plugin.nacos.token.secret.key]
     consequence: does not start
-    summary: The secret for tokens is missing
+    summary: It needs a secret for tokens
     title: The new version does not start without a secret for tokens.
     next: Set at least 32 bytes in Base64, the same on every node. Since 2.1.0, nacos.core.auth.default.token.secret.key is ignored.
     source: measured on 2.5.1; JwtTokenManager of 2.2.0.1, 2.2.2 and 3.0.3; alibaba/nacos#10047
@@ -897,7 +897,7 @@ rules:
     new: {since: 2.1.0, before: 2.2.0.1}
     level: note
     consequence: other
-    summary: Tokens are signed with a public key without
+    summary: Tokens are signed with a public key without {names}
     title: Without a secret under its new name, the new version signs tokens with a key that is public.
     source: application.properties in the jar of 2.1.0 to 2.2.0
   - <<: *secret
@@ -924,7 +924,7 @@ rules:
     probe: missing property
     names: [nacos.core.auth.server.identity.key, nacos.core.auth.server.identity.value]
     consequence: does not start
-    summary: The server identity is missing
+    summary: It needs a server identity
     title: With authentication, the new version does not start without a server identity.
     next: Set the same values on every node.
     source: AuthConfigs of 2.2.1 and 2.3.1

@@ -46,7 +46,7 @@ func (p *Plan) firstScreen(room int) string {
 		room -= countLines(line)
 	}
 
-	entries := 3
+	entries := 2
 	for entries > 1 && countLines(p.catalogue(entries)) > room {
 		entries--
 	}
@@ -133,15 +133,20 @@ func (f Finding) line() string {
 		consequence = cmp.Or(possibly[f.Consequence], consequence)
 	}
 
-	line := consequence + ": " + cmp.Or(f.summary, f.Title)
+	template := cmp.Or(f.summary, strings.TrimSuffix(f.Title, "."))
+	line, continues := strings.CutSuffix(consequence+": "+template, "{names}")
+	if !continues && f.Names != nil {
+		line += ": "
+	}
+
 	names := ""
 	for count := range min(len(f.names()), 8) {
-		more := ": " + plaintext.List(f.names(), ", ", count+1)
+		more := plaintext.List(f.names(), ", ", count+1)
 		if count == 0 || f.isProven || len(line+more) <= lineLength {
 			names = more
 		}
 	}
-	return strings.TrimSuffix(line, ".") + names
+	return line + names
 }
 
 // catalogue has a sentence for each of the first changes and defects.
@@ -182,7 +187,7 @@ func (p *Plan) ShortText() string {
 
 	var subjects []string
 	for _, item := range p.NotExamined {
-		subject, _, _ := strings.Cut(item, ": name ")
+		subject, _, _ := strings.Cut(item, ":")
 		subjects = append(subjects, subject)
 	}
 

@@ -1,6 +1,8 @@
 package upgrade
 
 import (
+	"context"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -47,7 +49,7 @@ func TestTheRecommendedPathPassesWithItsRunbook(t *testing.T) {
 		forward := regexp.MustCompile(`(?s)### Rollback.*?(\n## |$)`).ReplaceAllString(string(text), "")
 		pastes := strings.Count(forward, "# Once\n") + strings.Count(forward, "# Once, in a second") + 3*strings.Count(forward, "# On each node")
 		g.Expect(string(text)).To(ContainSubstring("NOT REHEARSED"))
-		g.Expect(strings.Count(string(text), "\n")).To(BeNumerically("<=", 300))
+		g.Expect(strings.Count(string(text), "\n")).To(BeNumerically("<=", 305))
 		g.Expect(pastes).To(BeNumerically("<=", 20))
 	}
 }
@@ -81,7 +83,8 @@ func TestAWatchWarnsOfKnownProblems(t *testing.T) {
 func TestAComposeFileIsEnoughForAPlanOnOneScreen(t *testing.T) {
 	g, home := NewWithT(t), t.TempDir()
 	write := func(variables string) {
-		text := "services: {a: {image: 'nacos/nacos-server:v1.4.8', ports: ['8848:8848'], environment: [" + variables + "]}}"
+		text := "services: {a: {image: 'nacos/nacos-server:v1.4.8', ports: ['8848:8848'], " +
+			"environment: [MYSQL_SERVICE_HOST=db, MYSQL_SERVICE_DB_NAME=n, " + variables + "]}}"
 		g.Expect(os.WriteFile(home+"/compose.yaml", []byte(text), 0o644)).To(Succeed())
 	}
 
@@ -89,12 +92,15 @@ func TestAComposeFileIsEnoughForAPlanOnOneScreen(t *testing.T) {
 	output, err := check(t, "--home", home, "--to", "2.5.1", "--runbook", t.TempDir())
 	g.Expect(exit.Code(err)).To(Equal(reports.ExitExpected), output)
 	g.Expect(strings.Count(output, "\n")).To(BeNumerically("<=", 24), output)
-	g.Expect(output).To(MatchRegexp(`(?s)1.4.8 through.*NACOS_AUTH_ENABLE.*9848.*one-publication-per-connection.*large-snapshot-not-loaded`))
+	g.Expect(output).To(MatchRegexp(`(?s)1.4.8 through.*NACOS_AUTH_ENABLE.*config_info_gray.*\nchange +A second registration.*\ndefect `))
 	g.Expect(output).NotTo(ContainSubstring("No problem was found"))
 
+	output, _ = check(t, "--home", home, "--to", "2.5.1", "--json")
+	g.Expect(output).To(MatchRegexp(`(?s)large-snapshot-not-loaded.*9848`))
+
 	write("SPRING_DATASOURCE_PLATFORM=mysql, MODE=standalone")
-	output, _ = check(t, "--home", home, "--to", "2.5.1")
-	g.Expect(output).To(And(ContainSubstring("No problem was found"), Not(ContainSubstring("large-snapshot-not-loaded"))))
+	output, _ = check(t, "--home", home, "--to", "2.5.1", "--json")
+	g.Expect(output).To(And(ContainSubstring(`"starts": "unknown"`), Not(ContainSubstring("large-snapshot-not-loaded"))))
 }
 
 func TestImagesOfTwoVersionsNeedTheOldVersion(t *testing.T) {
@@ -106,4 +112,56 @@ func TestImagesOfTwoVersionsNeedTheOldVersion(t *testing.T) {
 
 	_, err = check(t, "--home", file, "--from", "1.4.3", "--to", "2.5.1")
 	g.Expect(exit.Code(err)).To(Equal(reports.ExitFailed))
+}
+
+func TestTheRunbookHasTheNamesOfTheFiles(t *testing.T) {
+	for book, c := range map[string]struct{ files, expected []string }{
+		"runbook-compose.md": {
+			[]string{
+				"services: {registry: {image: 'mirror:5000/nacos-server:v2.2.3', ports: ['80:8848']}, db: {ports: ['3307:3306']}}",
+				"services: {registry: {environment: [MODE=standalone, SPRING_DATASOURCE_PLATFORM=mysql, MYSQL_SERVICE_HOST=db, " +
+					"MYSQL_SERVICE_DB_NAME=shop, MYSQL_SERVICE_USER=me, MYSQL_SERVICE_PASSWORD=hidden]}}",
+			},
+			[]string{
+				"NAMES=registry ", "NODES=127.0.0.1:80 ", "-f 0.yaml -f 1.yaml", "NEW=mirror:5000/nacos-server:v3.0.3", "-h 127.0.0.1 -P 3307 -u me shop",
+				"1.yaml, environment of registry: add `- NACOS_AUTH_TOKEN=<",
+			},
+		},
+		"runbook-statefulset.md": {
+			[]string{"kind: StatefulSet\nmetadata: {name: registry, namespace: shop}\n" +
+				"spec: {replicas: 2, template: {spec: {containers: [{name: server, image: 'nacos-server:v2.2.3'}]}}}"},
+			[]string{"NODES=shop/registry ", "CONTAINER=server ", "NAMES='registry-0 registry-1'", "0.yaml, line 3, image of registry"},
+		},
+	} {
+		g, dir := NewWithT(t), t.TempDir()
+		args := []string{"--to", "3.0.3", "--runbook", dir}
+		for i, content := range c.files {
+			file := filepath.Join(dir, fmt.Sprint(i, ".yaml"))
+			g.Expect(os.WriteFile(file, []byte(content), 0o644)).To(Succeed())
+			args = append(args, "--home", file)
+		}
+
+		output, err := check(t, args...)
+		g.Expect(exit.Code(err)).To(Equal(reports.ExitFailed), "only the user can set the variables")
+		g.Expect(output).To(ContainSubstring(book))
+		g.Expect(os.ReadFile(dir + "/0.yaml")).To(BeEquivalentTo(c.files[0]))
+
+		text, _ := os.ReadFile(filepath.Join(dir, book))
+		g.Expect(string(text)).NotTo(MatchRegexp(`=hidden|Install that Java|/opt/nacos`))
+		for _, phrase := range c.expected {
+			g.Expect(string(text)).To(ContainSubstring(phrase))
+		}
+	}
+}
+
+func TestASignalEndsTheReading(t *testing.T) {
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+
+	_, err := untilInterrupted(ctx, func() (int, error) {
+		interrupt()
+		<-t.Context().Done()
+		return 0, nil
+	})
+	NewWithT(t).Expect(exit.Code(err)).To(Equal(reports.ExitInterrupted))
 }
