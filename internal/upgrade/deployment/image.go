@@ -75,13 +75,27 @@ func (s *Server) scriptOptions() layer {
 	return l
 }
 
-// MissingVariables returns the variables without which the script of Nacos 3 exits.
-func (s *Server) MissingVariables() (missing []Value) {
+// demandedVariables returns the variables without which the script of Nacos 3 exits.
+func (s *Server) demandedVariables() []string {
 	if !s.Node.IsContainer || release.Compare(s.Version, "3.0.0") < 0 {
 		return nil
 	}
+	return []string{"NACOS_AUTH_TOKEN", "NACOS_AUTH_IDENTITY_KEY", "NACOS_AUTH_IDENTITY_VALUE"}
+}
 
-	for _, name := range []string{"NACOS_AUTH_TOKEN", "NACOS_AUTH_IDENTITY_KEY", "NACOS_AUTH_IDENTITY_VALUE"} {
+// UnreadForScript returns the unread sources of the variables that can stop the start script or Java.
+func (s *Server) UnreadForScript() (sources []string) {
+	for _, name := range append(s.demandedVariables(), "JVM_XMS", "JVM_XMX") {
+		if v := s.Variable(name); v.IsPartial {
+			sources = append(sources, v.Doubt)
+		}
+	}
+	return sources
+}
+
+// MissingVariables returns the demanded variables that have no value.
+func (s *Server) MissingVariables() (missing []Value) {
+	for _, name := range s.demandedVariables() {
 		if s.Node.Variables[name].Text == "" {
 			missing = append(missing, s.Variable(name))
 		}

@@ -78,9 +78,9 @@ var (
 	// exitsOnFailure matches the usual end of a command, which does not change its result.
 	exitsOnFailure = regexp.MustCompile(`\|\|\s*(exit\s+[1-9]\d*|false)\s*;?\s*$`)
 	// account matches an option of curl whose value can look like an address.
-	account       = regexp.MustCompile(`\s(-u|--user)\s+\S+`)
+	account       = regexp.MustCompile(`\s-(u|-user)\s+\S+`)
 	hasMoreSteps  = regexp.MustCompile(`\|\||&&|[;\n]\s*\S|\$\(`)
-	failsOnStatus = regexp.MustCompile(`\bwget\b|\s(--fail|-[a-zA-Z]*f)`)
+	failsOnStatus = regexp.MustCompile(`\bwget\b|\s-(-fail|[a-zA-Z]*f)`)
 )
 
 // parseProbe understands one call of curl, wget or nc. It never runs the command.

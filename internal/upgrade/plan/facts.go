@@ -146,9 +146,9 @@ func dataWithoutVolume(u transition, names []string) []cause {
 
 	const folder = "/home/nacos/data"
 	c := cause{holds: isLost, name: folder, evidence: "no lasting volume has " + folder}
-	c.edits = u.editKey(Add, "volumeMounts", folder, "- {name: <a persistent volume>, mountPath: "+folder+"}")
+	c.edits = u.editKey(Add, u.mountsKey(), folder, "- {name: <a persistent volume>, mountPath: "+folder+"}")
 	if n.Definition.Kind == deployment.ComposeService {
-		c.edits = u.editKey(Add, "volumes", folder, "- <a new folder or volume>:"+folder)
+		c.edits = u.editKey(Add, u.mountsKey(), folder, "- <a new folder or volume>:"+folder)
 	}
 
 	if doubt := u.volumesDoubt(); doubt != "" {

@@ -44,6 +44,8 @@ var (
 const (
 	// releasesWithStartPage answer at the context path of the main port. In Nacos 3, that is NacosConsolePathTipFilter.
 	releasesWithStartPage upgrade.Releases = "..2.5 3.0.3.."
+	// releasesWithV2Health is narrower than the table of routes: real 2.2.3 answers 404.
+	releasesWithV2Health upgrade.Releases = "2.3.0.."
 	// imagesWithOnlyCurl are built on Ubuntu, and their Dockerfile installs neither wget nor nc.
 	imagesWithOnlyCurl upgrade.Releases = "3.2.0.."
 )
@@ -148,11 +150,11 @@ func (u transition) servesPath(whole string, isConsole bool) truth {
 	switch {
 	case !isBelow:
 		return min(maybe, truthOf(setting.doubt != ""))
-	case rest == "" || rest == "/" || rest == "/index.html":
+	case rest == "" || rest == "/" || (rest == "/index.html" && !isConsole):
 		return max(maybe, truthOf(isConsole || releasesWithStartPage.Contain(u.to.inTable())))
 	case isActuator:
 		return u.exposes(strings.TrimSuffix(endpoint, "/"))
-	case isConsole && strings.HasPrefix(rest, "/nacos/v"): // the user has changed only the port
+	case isConsole && strings.HasPrefix(rest+"/", "/nacos/"): // the user has changed only the port
 		return min(maybe, truthOf(setting.doubt != ""))
 	}
 	return u.servesRoute(rest, isConsole)
@@ -186,6 +188,9 @@ func (u transition) servesRoute(name string, isConsole bool) truth {
 		return maybe
 	}
 	if u.to.line() >= consoleSince && consoleRoute.MatchString(name) != isConsole {
+		return no
+	}
+	if path.Dir(name) == "/v2/console/health" && !releasesWithV2Health.Contain(u.to.inTable()) {
 		return no
 	}
 

@@ -61,6 +61,8 @@ func TestHealthChecks(t *testing.T) {
 		{"2.5.1", curl + "8848/nacos/actuator/health", "", startsYes},
 		{"3.2.2", curl + "8848/nacos/actuator/health", "", startsNo},
 		{"3.2.2", curl + "8848/nacos/actuator/health", "MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE=health", startsYes},
+		{"2.2.3", curl + "8848/nacos/v2/console/health/liveness", "", startsNo},
+		{"3.2.2", curl + "8080/index.html", "", startsUnknown},
 		{"2.5.1", curl + "8848/nacos/of/a/plugin", "", startsUnknown},
 		{"2.5.1", old, "SERVER_SERVLET_CONTEXTPATH=/other", startsNo},
 		{"2.5.1", old, "NACOS_APPLICATION_PORT=9000", startsNo},

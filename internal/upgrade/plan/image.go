@@ -37,6 +37,13 @@ func (u transition) mountAt(file string) (m deployment.Mount, isHidden bool) {
 	return m, isHidden
 }
 
+func (u transition) mountsKey() string {
+	if u.after.Node.Definition.Kind == deployment.ComposeService {
+		return "volumes"
+	}
+	return "volumeMounts"
+}
+
 func unreadMount(file string, m deployment.Mount) []cause {
 	return []cause{{holds: maybe, name: file, evidence: m.Source + " hides " + file + " of the image, and could not be read"}}
 }
@@ -96,7 +103,10 @@ func ignoredFile(u transition, _ []string) []cause {
 
 	switch {
 	case wasRead && source != "":
-		return []cause{{holds: u.hasOfficialStart(), name: file, evidence: source + " is " + file + " in the container, and could not be read"}}
+		return []cause{{
+			holds: u.hasOfficialStart(), name: file, evidence: source + " is " + file + " in the container, and could not be read",
+			edits: u.editKey(Remove, u.mountsKey(), "<the mount of "+file+", once you have moved its settings>", ""),
+		}}
 	case !wasRead && u.first && slices.Contains(u.after.UnusedFiles(), file):
 		return []cause{{holds: maybe, name: file, evidence: file + " is mounted, and the image of " + u.from.String() + " ignores it too"}}
 	}

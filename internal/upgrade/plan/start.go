@@ -37,7 +37,11 @@ func (u transition) unexaminedForStart() (names []string) {
 		return append(names, "your settings (--home)")
 	}
 
-	names = withNew(names, u.after.Unread())
+	if !upgrade.KnowsSettings(u.to.inTable()) {
+		names = append(names, fmt.Sprintf("how %s reads settings", u.to))
+	}
+
+	names = withNew(names, slices.Concat(u.after.Unread(), u.after.UnreadForScript()))
 	for _, f := range u.after.Facts.All() {
 		if f.DependsOn != "" && (f.Name != "members" || u.members() == 0) {
 			names = withNew(names, []string{f.DependsOn})

@@ -88,6 +88,7 @@ func TestTheVerdictNamesWhatWasNotExamined(t *testing.T) {
 	for name, files := range map[string][]string{
 		"config_info_gray": {definition("SPRING_DATASOURCE_PLATFORM=mysql MYSQL_SERVICE_HOST=a MYSQL_SERVICE_DB_NAME=b", "")},
 		"NACOS_AUTH_TOKEN": {definition("NACOS_AUTH_ENABLE=true NACOS_AUTH_TOKEN", "")},
+		"JVM_XMX":          {definition("JVM_XMX", "")},
 		"derby-schema.sql": {definition("", "conf")},
 		"compose.prod.yml": {definition("", ""), "compose.prod.yml", "services: {a: {environment: [MODE=cluster]}}"},
 	} {

@@ -60,7 +60,7 @@ properties, logs and database, so name these with --home and --schema.
 	flags.IntVar(&f.rate, "read-rate", capture.DefaultRate, "most `requests` per second while the data of --target is read; 0 for no limit")
 	help.Alias(flags, "rate", "read-rate")
 	flags.BoolVar(&f.json, "json", false, "print JSON")
-	flags.BoolVar(&f.trialSettings, "trial-settings", false, "for the functions of a runbook: turn the settings on the input into the settings of a trial")
+	flags.BoolVar(&f.trialSettings, "trial-settings", false, "for the functions of a runbook: print the settings for a trial")
 	flags.BoolVar(&f.recheck, "recheck", false, "for the functions of a runbook: judge only --schema, or the settings on the input")
 	help.Hide(c, "trial-settings", "recheck")
 	cli.AcceptURLArgument(c)
@@ -179,7 +179,8 @@ func versionOfImages(home *plan.Home) (string, error) {
 // sameVersion is for an operator who has changed the tag first, so that the plan has no difference to look at.
 var sameVersion = plan.Finding{
 	Finding: finding.Finding{
-		ID: "same-version", Level: finding.Note, Title: "The image already has the new tag, so only its start was examined. Name the old version with --from.",
+		ID: "same-version", Level: finding.Note,
+		Title:    "The image already has the new tag, so only its start was examined. Name the old version with --from.",
 		Evidence: "the tag of the image is the version of --to", Next: "Add --from or --target, to learn what the upgrade does to data and clients.",
 	},
 	Step: 1, Source: "the definition of the container", Consequence: plan.LosesData, IsUncertain: true,
