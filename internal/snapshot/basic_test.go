@@ -184,7 +184,7 @@ services: [{name: db, instances: [{ip: 127.0.0.9, port: 9, weight: 2}]}]`)
 		g.Expect(options.CatchUp.Record(planOf(t, first, basic, options))).To(Succeed())
 
 		plan := planOf(t, parse(t, `configs: [{dataId: a, content: z}]`), basic, options)
-		g.Expect(plan.Text()).To(ContainSubstring("no undo    configuration b: its content is saved, but the server does not show its appName"))
+		g.Expect(plan.Text()).To(ContainSubstring("but not the fields that the server does not show: appName"))
 		g.Expect(plan.Apply(t.Context())).To(Succeed())
 		g.Expect(backup.About().Replaced).To(HaveLen(3))
 

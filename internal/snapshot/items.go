@@ -99,7 +99,7 @@ func (s Snapshot) Items() Items {
 func (all Items) addService(s seed.Service) {
 	isEmpty := len(s.Instances) == 0
 	all[ServiceKey(Service, s, "")] = Item{Count: 1, Expires: isEmpty || s.Ephemeral}
-	if a := settingsAttributes(s); len(a) > 0 {
+	if a := SettingsAttributes(s); len(a) > 0 {
 		all[ServiceKey(Settings, s, "")] = Item{Attributes: a, Count: 1, Expires: isEmpty}
 	}
 	ephemeral := s.EphemeralInstances
@@ -136,7 +136,8 @@ func InstanceAttributes(i seed.Instance) (a Attributes) {
 	return a
 }
 
-func settingsAttributes(s seed.Service) (a Attributes) {
+// SettingsAttributes returns the threshold, the selector and the metadata of a service.
+func SettingsAttributes(s seed.Service) (a Attributes) {
 	a.set("protectThreshold", fmt.Sprint(s.ProtectThreshold), "0")
 	a.set("selector", generic.Deref(s.Selector, seed.Selector{}).Expression, "")
 	a.setMetadata(s.Metadata)

@@ -5,7 +5,7 @@
 //   - compare finds the differences between two snapshots, and decides which are losses.
 //   - restore creates what a server lacks of a snapshot.
 //
-// The tests of all five packages are in this folder, because nearly each of them captures, restores and compares.
+// The tests that capture, restore and compare together are in this folder. The package restore also has tables of its own decisions.
 package snapshot
 
 import (

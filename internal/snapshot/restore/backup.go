@@ -229,6 +229,9 @@ func (r *Plan) obstaclesOfUndo(ctx context.Context, p planner) map[snapshot.Key]
 func (p *planner) limitOfBackup(key snapshot.Key) string {
 	switch key.Kind {
 	case snapshot.User:
+		if p.found.About().Storage == snapshot.EmbeddedStorage {
+			return "it would come back with a random password, because no API sets a hash"
+		}
 		if slices.ContainsFunc(p.found.Users, func(u seed.User) bool { return u.Name == key.Name && u.PasswordHash != "" }) {
 			return "it would come back with a random password, and with the SQL that sets its old hash"
 		}
@@ -248,16 +251,24 @@ func (p *planner) limitOfBackup(key snapshot.Key) string {
 		if p.disputed[key] != nil {
 			return "the nodes disagree on it, and only the values of the first node are saved"
 		}
-
-	case snapshot.Config:
-		fields := slices.Concat(snapshot.AttributesOfPart(snapshot.PartConfigDetails), snapshot.AttributesOfPart(snapshot.PartConfigTypes))
-		fields = slices.DeleteFunc(generic.SortedSet(fields), func(name string) bool { return p.hidden[name] == "" })
-		if len(fields) > 0 {
-			return "its content is saved, but the server does not show its " + strings.Join(fields, ", ")
-		}
 	}
 
 	return ""
+}
+
+// unsavedFields says which fields the backup lacks of all its configurations, "" for none. The limit is of the server, and a line for each
+// configuration would bury the items that have a limit of their own.
+func (r *Plan) unsavedFields() string {
+	hidden := r.found.HiddenAttributes()
+	fields := slices.Concat(snapshot.AttributesOfPart(snapshot.PartConfigDetails), snapshot.AttributesOfPart(snapshot.PartConfigTypes))
+	fields = slices.DeleteFunc(generic.SortedSet(fields), func(name string) bool { return hidden[name] == "" })
+	configs := slices.DeleteFunc(slices.Collect(maps.Keys(r.replaced)), func(key snapshot.Key) bool { return key.Kind != snapshot.Config })
+	if len(fields) == 0 || len(configs) == 0 {
+		return ""
+	}
+
+	return "the backup has the content of " + snapshot.Config.Count(len(configs)) +
+		", but not the fields that the server does not show: " + strings.Join(fields, ", ")
 }
 
 func userKey(name string) snapshot.Key { return snapshot.Key{Kind: snapshot.User, Name: name} }

@@ -34,7 +34,7 @@ const (
 func (p *planner) keepDeletions() {
 	for key := range p.copied {
 		// Servers remove an empty service by themselves, with its settings.
-		hasExpired := (key.Kind == snapshot.Settings || key.Kind == snapshot.Cluster) && p.present[key.Owner()].Count == 0
+		hasExpired := isSetting(key) && p.present[key.Owner()].Count == 0
 		if p.missing[key] && !hasExpired {
 			p.leaveAlone(key, deletedOnServer)
 		}

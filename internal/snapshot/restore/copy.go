@@ -21,13 +21,15 @@ import (
 )
 
 // Copy records what the restores from one cluster to another have made equal. A later restore can then tell on which side an item has
-// changed. It has names and hashes, and no values.
+// changed. It has names and hashes, and values only of the settings that servers drop.
 type Copy struct {
 	file  string
 	head  copyHead
 	items map[snapshot.Key]copiedItem
 	// moved has the persistent instances that only the target has, and that the user has kept.
 	moved map[snapshot.Key]bool
+	// settings outlast their items, and no catch-up reads them. See expiring.go.
+	settings map[snapshot.Key]copiedSetting
 }
 
 // copyHead is all of a Copy but its items.
@@ -50,15 +52,19 @@ type copiedItem struct {
 
 type copyFile struct {
 	copyHead
-	Items []copiedItem   `json:"items"`
-	Moved []snapshot.Key `json:"moved,omitempty"`
+	Items    []copiedItem    `json:"items"`
+	Moved    []snapshot.Key  `json:"moved,omitempty"`
+	Settings []copiedSetting `json:"settings,omitempty"`
 }
 
 func fingerprint(it snapshot.Item) string { return snapshot.Hash(client.ToJSON(it.Attributes)) }
 
 // NewCopy returns an empty record that stays in memory.
 func NewCopy() *Copy {
-	return &Copy{head: copyHead{RandomPasswords: map[string]string{}}, items: map[snapshot.Key]copiedItem{}, moved: map[snapshot.Key]bool{}}
+	return &Copy{
+		head:  copyHead{RandomPasswords: map[string]string{}},
+		items: map[snapshot.Key]copiedItem{}, moved: map[snapshot.Key]bool{}, settings: map[snapshot.Key]copiedSetting{},
+	}
 }
 
 // CopiesDir returns the directory of the records, in the cache of the user.
@@ -124,6 +130,7 @@ func (c *Copy) adopt(file string, stored copyFile) {
 	for _, key := range stored.Moved {
 		c.moved[key] = true
 	}
+	c.adoptSettings(stored)
 }
 
 // CheckOrder refuses a snapshot with which a catch-up would undo the changes that an earlier restore has brought.
@@ -150,9 +157,11 @@ func (c *Copy) Record(r *Plan) error {
 	case err == nil:
 		c.recordItems(r, latest)
 		c.recordMoved(r)
+		c.recordSettings(r)
 	case errors.Is(err, ErrOtherSource) && len(r.written) > 0:
 		c.forgetOtherSource(r)
 		c.recordItems(r, latest)
+		c.recordSettings(r)
 	}
 
 	c.recordPasswords(r, latest.found)
@@ -202,7 +211,10 @@ func (c *Copy) save() error {
 		return nil
 	}
 
-	text, err := json.Marshal(copyFile{copyHead: c.head, Items: slices.Collect(maps.Values(c.items)), Moved: slices.Collect(maps.Keys(c.moved))})
+	text, err := json.Marshal(copyFile{
+		copyHead: c.head, Items: slices.Collect(maps.Values(c.items)), Moved: slices.Collect(maps.Keys(c.moved)),
+		Settings: slices.Collect(maps.Values(c.settings)),
+	})
 	if err != nil {
 		return err
 	}

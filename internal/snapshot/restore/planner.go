@@ -248,7 +248,7 @@ func (p *planner) accounts(s snapshot.Snapshot) {
 	for _, r := range s.Roles {
 		step := p.add(snapshot.RoleKey(r), p.API.CreateAccount(api.Role, url.Values{"role": {r.Role}, "username": {r.User}}, ""))
 		if r.Role == snapshot.AdministratorRole {
-			step.Obstacle = "no API gives this role: add the row to the table roles"
+			step.Obstacle = "no API gives this role: with an external database, add the row to the table roles"
 		}
 	}
 	p.permissions(s)

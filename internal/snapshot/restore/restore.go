@@ -297,6 +297,9 @@ func (r *Plan) Text() string {
 	for _, key := range slices.SortedFunc(maps.Keys(r.irreversible), snapshot.CompareKeys) {
 		t.Add("no undo", key.String()+": "+r.irreversible[key])
 	}
+	if text := r.unsavedFields(); text != "" {
+		t.Add("note", text)
+	}
 	for _, key := range slices.SortedFunc(maps.Keys(r.moved), snapshot.CompareKeys) {
 		t.Add("keep", key.String()+": it is healthy, and only the server has it")
 	}

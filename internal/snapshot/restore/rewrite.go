@@ -38,7 +38,7 @@ func RewriteServices(ctx context.Context, node *fixtures.Target, o Options) (wri
 
 	hasSettings := map[snapshot.Key]bool{}
 	for key := range found.Items() {
-		if key.Kind == snapshot.Settings || key.Kind == snapshot.Cluster {
+		if isSetting(key) {
 			hasSettings[key.Owner()] = true
 		}
 	}

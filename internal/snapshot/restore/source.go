@@ -59,14 +59,13 @@ func (c *Copy) overlapWith(r *Plan, of store) (o overlap) {
 	items := r.source.Items()
 	inUse := settingsInUse(r.source)
 	for key := range c.items {
-		isSetting := key.Kind == snapshot.Settings || key.Kind == snapshot.Cluster
 		switch {
 		case storeOf(key) != of:
 		case r.moved[key]: // the user has said why the source lacks it
 		case compare.IsBuiltInAdministrator(key): // every cluster has it
 		case items[key].Count > 0:
 			o.found++
-		case isSetting && !inUse[key]: // the settings of a service or a cluster go when its clients have moved
+		case isSetting(key) && !inUse[key]: // the settings of a service or a cluster go when its clients have moved
 		case r.present[key].Count == 0 && snapshot.WasRead(r.found.About(), key): // both sides have deleted it
 		case snapshot.WasRead(r.source.About(), key):
 			o.absent++

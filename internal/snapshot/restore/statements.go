@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
@@ -28,6 +29,31 @@ func (p *planner) statements(wanted snapshot.Snapshot) (all []string) {
 		}
 	}
 	return all
+}
+
+// AccountAdvice says, after Apply, how users get back what no API writes. It is a paragraph for a terminal, or empty.
+func (r *Plan) AccountAdvice() string {
+	if len(r.Statements) == 0 {
+		return ""
+	}
+	if r.found.About().Storage != snapshot.EmbeddedStorage {
+		return "\nNo API sets the hash of a password, or the role of administrators. To put them back, run this in the database:\n" +
+			strings.Join(r.Statements, "\n") + "\nUntil then, these users cannot log in as before.\n"
+	}
+
+	// A password that was set again has another hash for good, so only the users of this restore are named.
+	var names []string
+	for _, u := range r.wanted.Users {
+		if u.Password == "" && r.written[userKey(u.Name)] {
+			names = append(names, plaintext.Line(u.Name))
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+
+	return "\nNo API sets the hash of a password, and embedded storage offers no SQL. " +
+		"Set the passwords of these users again, in the console or over the API: " + strings.Join(names, ", ") + "\n"
 }
 
 // sqlText returns a literal. Databases and their modes disagree about backslashes, and terminals about control characters, so such a

@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
 
@@ -33,6 +34,14 @@ type Clusters struct {
 	// HasMoved reports whether the user has kept a persistent instance that only the new cluster has.
 	HasMoved   func(snapshot.Key) bool
 	Identities Identities
+
+	// Expired has the copied settings that the old cluster has dropped. LacksRecord is true if this machine knows of no copy.
+	Expired     []restore.ExpiredSetting
+	LacksRecord bool
+	// SaveLost writes lost settings to a file, and returns the command that puts them back.
+	SaveLost func([]snapshot.Key) (command string, err error)
+	// Accepted names the items whose loss the user accepts.
+	Accepted []string
 }
 
 // Result is an answer with its reasons.
@@ -42,21 +51,41 @@ type Result struct {
 	Clients []seed.ClientHost `json:"clients"`
 	// CutOff names the consumers that do not see the providers at the other cluster.
 	CutOff []string `json:"cutOff"`
-	// Differences are those of the durable data.
+	// Differences are in the durable data, in the health of instances, and between earlier copies and the new cluster.
 	Differences []string `json:"differences"`
+	// Accepted has the differences that the user has accepted, which do not count.
+	Accepted []string `json:"accepted"`
+	// Remedies say what to do about the clients and the differences.
+	Remedies []string `json:"remedies"`
 	// Unread is what the servers did not show, and NotVisible what no server can show.
 	Unread     []string `json:"unread"`
 	NotVisible []string `json:"notVisible"`
 }
 
-// Decide answers yes only if the durable data is equal, and the old cluster has shown that it has no client.
+// Decide answers yes only if clients get the same at the new cluster, and the old cluster has shown that it has no client.
 func Decide(c Clusters) Result {
 	d := compare.Snapshots(c.Old, c.New)
 	r := Result{
 		Answer: Yes, Clients: append([]seed.ClientHost{}, c.Old.ClientHosts()...),
 		CutOff:      append(cutOff(c.Old, c.New, "old"), cutOff(c.New, c.Old, "new")...),
-		Differences: c.differences(d), Unread: c.unread(d), NotVisible: notVisible(d),
+		Differences: []string{}, Accepted: []string{}, Remedies: []string{}, Unread: c.unread(d), NotVisible: c.notVisible(d),
 	}
+
+	var open []finding
+	for _, f := range c.findings(d) {
+		if remedies[f.cause].isAcceptable && slices.Contains(c.Accepted, f.name()) {
+			r.Accepted = append(r.Accepted, f.text)
+			continue
+		}
+
+		r.Differences = append(r.Differences, f.text)
+		open = append(open, f)
+	}
+
+	if len(r.Clients) > 0 {
+		r.Remedies = append(r.Remedies, moveClients)
+	}
+	r.Remedies = append(r.Remedies, c.remediesFor(open)...)
 
 	switch {
 	case len(r.Clients)+len(r.Differences) > 0:
@@ -66,77 +95,6 @@ func Decide(c Clusters) Result {
 	}
 
 	return r
-}
-
-// A catch-up keeps what only the new cluster has changed, so it does not repair this defect.
-const unhealthyAdvice = "; after a restart, that is the known defect unhealthy-after-restart: register the instance again"
-
-const movedAdvice = "; if its provider has moved, catch up with --healthy-instances keep"
-
-// movedItems returns the instances that the user has kept, and their settings. Those settings count only while the old cluster has an
-// instance for them, because servers drop them with the last instance.
-func (c Clusters) movedItems() map[snapshot.Key]bool {
-	moved := map[snapshot.Key]bool{}
-	mark := func(s seed.Service, i seed.Instance, hasMoved bool) {
-		moved[snapshot.InstanceKey(s, i)] = hasMoved
-		moved[snapshot.ClusterKey(s, i)] = hasMoved
-		moved[snapshot.ServiceKey(snapshot.Settings, s, "")] = hasMoved
-	}
-
-	for _, s := range c.New.Services {
-		for _, i := range s.Instances {
-			if c.HasMoved(snapshot.InstanceKey(s, i)) {
-				mark(s, i, true)
-			}
-		}
-	}
-	for _, s := range c.Old.Services {
-		for _, i := range s.Instances {
-			mark(s, i, false)
-		}
-	}
-
-	return moved
-}
-
-func (c Clusters) differences(d compare.Diff) []string {
-	lines := []string{}
-	oldServices := c.Old.ServicesByKey()
-	moved := c.movedItems()
-	for _, change := range d.Changes {
-		_, isOfOldService := oldServices[change.Owner()]
-		switch {
-		case change.Kind == snapshot.Service && change.How == snapshot.Changed && change.IsLoss(): // clients do not get what is stored
-			lines = append(lines, change.String())
-		case change.Kind == snapshot.Ephemeral || change.Kind == snapshot.Service: // they come and go with the clients
-		case change.Kind == snapshot.Settings && !isOfOldService: // the old cluster has removed the service that its clients have left
-		case change.How == snapshot.New && compare.IsBuiltInAdministrator(change.Key):
-		case change.How == snapshot.New && moved[change.Key]:
-		case change.How == snapshot.New && change.Kind == snapshot.Instance:
-			lines = append(lines, change.String()+": only the new cluster has it"+movedAdvice)
-		case change.How == snapshot.New:
-			lines = append(lines, change.String()+": only the new cluster has it")
-		case change.IsLoss() && change.How == snapshot.Missing:
-			lines = append(lines, change.String()+": only the old cluster has it")
-		case change.IsLoss() && change.IsMadeUnhealthy:
-			lines = append(lines, change.String()+unhealthyAdvice)
-		case change.IsLoss():
-			lines = append(lines, change.String())
-		}
-	}
-
-	for _, each := range d.DisagreedAfter {
-		if snapshot.Kind(each.Kind) != snapshot.Ephemeral {
-			lines = append(lines, "in the new cluster: "+snapshot.DescribeDisagreement(each))
-		}
-	}
-	for _, u := range c.New.Users {
-		if c.HasRandomPassword(u) {
-			lines = append(lines, "user "+u.Name+": still has the random password of the restore; run the SQL that the restore prints")
-		}
-	}
-
-	return lines
 }
 
 func (c Clusters) unread(d compare.Diff) []string {
@@ -166,11 +124,14 @@ func (c Clusters) unread(d compare.Diff) []string {
 	return lines
 }
 
-func notVisible(d compare.Diff) []string {
+func (c Clusters) notVisible(d compare.Diff) []string {
 	lines := []string{
 		"clients that only read or publish over HTTP, that follow only what neither cluster has, or that are not running now; " +
 			"the access log of the old cluster shows most of them",
 		"whether the passwords of users are the same: log in at the new cluster with each account",
+	}
+	if c.LacksRecord {
+		lines = append(lines, "settings that both clusters have dropped: this machine has no record of a restore between these addresses")
 	}
 	if len(d.Omitted) > 0 {
 		lines = append(lines, strings.Join(d.Omitted, "; "))
@@ -226,8 +187,10 @@ func (r Result) Text() string {
 	}
 	add("cut off", r.CutOff)
 	add("differs", r.Differences)
+	add("accepted", r.Accepted)
 	add("not read", r.Unread)
 	add("not seen", r.NotVisible)
+	add("to do", r.Remedies)
 
 	return t.String() + "\nCan the old cluster be switched off? " + r.conclusion() + "\n"
 }
@@ -235,7 +198,11 @@ func (r Result) Text() string {
 func (r Result) conclusion() string {
 	switch r.Answer {
 	case Yes:
-		return "Yes: the data is equal, and no client is seen there. Check what was not seen, and keep its data for a rollback."
+		data := "the data is equal"
+		if len(r.Accepted) > 0 {
+			data += " apart from what you have accepted"
+		}
+		return "Yes: " + data + ", and no client is seen there. Check what was not seen, and keep its data for a rollback."
 	case Unknown:
 		return "Not known: no client and no difference was found, but not all could be read."
 	}
@@ -245,9 +212,8 @@ func (r Result) conclusion() string {
 		text += fmt.Sprintf(" Hosts with clients there: %d.", len(r.Clients))
 	}
 	if len(r.Differences) > 0 {
-		text += fmt.Sprintf(" Differences: %d; a new snapshot and snapshot restore --catch-up bring the changes of the old cluster.",
-			len(r.Differences))
+		text += fmt.Sprintf(" Differences: %d.", len(r.Differences))
 	}
 
-	return text
+	return text + ` Follow the lines "to do", and ask again.`
 }

@@ -35,6 +35,8 @@ type Command struct {
 	Update, CatchUp, IsSameSource bool
 	HealthyInstances              restore.Choice
 	Out                           io.Writer
+	// AcceptedLosses are only for Cutover.
+	AcceptedLosses []string
 	// WithTarget returns a command line with the flags that reach the same servers.
 	WithTarget func(words ...string) string
 	// Connect calls use with the servers at some URLs, without any write.
@@ -358,13 +360,9 @@ func (c Command) carryOut(ctx context.Context, plan *restore.Plan, apply bool) (
 		return exit.With(reports.ExitInterrupted, cmp.Or(err, ctx.Err()))
 	}
 	fmt.Fprint(c.Out, plan.NotRestored())
-	if apply && len(plan.Statements) > 0 {
-		fmt.Fprintf(c.Out, "\nNo API sets the hash of a password, or the role of administrators. To put them back, run this in the database:\n%s\n"+
-			"Until then, these users cannot log in as before.\n",
-			strings.Join(plan.Statements, "\n"))
-	}
 
 	if apply {
+		fmt.Fprint(c.Out, plan.AccountAdvice())
 		err = errors.Join(err, c.listLeftOut(plan.LeftOut()), c.listConflicts(plan.Conflicts()))
 	}
 	switch {

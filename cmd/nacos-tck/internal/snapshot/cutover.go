@@ -4,14 +4,18 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/cutover"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -21,13 +25,16 @@ import (
 func NewCutover() *cobra.Command {
 	var f snapshotFlags
 	var asJSON bool
+	var accepted []string
 	c := &cobra.Command{
 		Use:   "cutover OLD NEW",
 		Short: "Tell whether the old cluster of a move can be switched off",
-		Long: `Tell whether the old cluster can be switched off after a move to a new cluster. It only reads.
+		Long: `Tell whether the old cluster can be switched off after a move to a new cluster. It changes nothing on the servers.
 
 OLD and NEW are the URLs of all nodes, or kube://NAMESPACE. Both get the same login. The command lists the clients that are left at OLD,
-the consumers that do not see their providers, the data that differs, and what no server can show.
+the consumers that do not see their providers, the data that differs, and what no server can show. It also names the instances
+that are healthy only at OLD, and the settings that a restore from this machine has copied, and that both clusters have dropped since.
+The lines "to do" have a remedy for each.
 
 The exit code is 0 if the data is equal and no client is seen at OLD, 1 if not, and 2 if not all could be read.
 Two names for one server are refused.`,
@@ -46,14 +53,30 @@ Two names for one server are refused.`,
 				return exit.Usage("expected running servers, because only they show their clients, found the file %s", args[at])
 			}
 
-			return f.command(c).Cutover(c.Context(), args[0], args[1], asJSON)
+			command := f.command(c)
+			command.AcceptedLosses = accepted
+			if f.servers() == "" {
+				command.WithTarget = func(words ...string) string { return f.target.Command(append(words, f.flagFor(args[1]))...) }
+			}
+
+			return command.Cutover(c.Context(), args[0], args[1], asJSON)
 		},
 	}
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	c.Flags().StringArrayVar(&accepted, "accept-loss", nil, "do not count this `item`, as a line \"to do\" names it; can be repeated")
 	f.register(c, readRateFlag)
 	help.Hide(c, "namespace")
 
 	return c
+}
+
+// flagFor returns the flag that names the servers of an argument.
+func (f *snapshotFlags) flagFor(servers string) string {
+	if namespace, isKube := strings.CutPrefix(servers, target.KubeScheme); isKube {
+		return "--kube " + plaintext.ShellWord(namespace)
+	}
+
+	return "--target " + plaintext.ShellWord(f.target.Hide(servers))
 }
 
 // Cutover prints whether the old servers can be switched off.
@@ -63,6 +86,7 @@ func (c Command) Cutover(ctx context.Context, oldURLs, newURLs string, asJSON bo
 		return err
 	}
 
+	clusters.Accepted = c.AcceptedLosses
 	result := cutover.Decide(clusters)
 	if asJSON {
 		err = cli.WriteJSON(c.Out, result)
@@ -102,12 +126,7 @@ func (c Command) readClusters(ctx context.Context, oldURLs, newURLs string) (fou
 		return found, err
 	}
 
-	copied, err := findCopy(found.Old, found.New.Addresses())
-	if err != nil && len(found.New.Users) > 0 {
-		found.Unread = append(found.Unread, "whether users still have the random passwords of a restore: "+err.Error())
-	}
-	found.HasRandomPassword = copied.HasRandomPassword
-	found.HasMoved = copied.HasMoved
+	c.addRecord(&found)
 
 	c.Options.Expected = found.New.Services
 	c.Options.AllClients = true
@@ -121,6 +140,23 @@ func (c Command) readClusters(ctx context.Context, oldURLs, newURLs string) (fou
 	})
 
 	return found, err
+}
+
+// addRecord adds what the restores from this machine know about the two clusters.
+func (c Command) addRecord(found *cutover.Clusters) {
+	copied, err := findCopy(found.Old, found.New.Addresses())
+	if err != nil {
+		found.Unread = append(found.Unread, "whether copied settings are lost, or users still have random passwords: "+err.Error())
+	}
+
+	found.HasRandomPassword = copied.HasRandomPassword
+	found.HasMoved = copied.HasMoved
+	found.LacksRecord = copied.IsEmpty()
+	found.Expired = copied.ExpiredSettings(found.Old, found.New)
+	found.SaveLost = func(keys []snapshot.Key) (string, error) {
+		file, err := copied.SaveLost(keys, found.New)
+		return c.WithTarget("nacos-tck snapshot restore", plaintext.ShellWord(file)) + " --apply", err
+	}
 }
 
 // identify keeps both sides open at once, so that its three readings follow each other closely.

@@ -1,0 +1,152 @@
+package cutover
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+)
+
+// finding is an item because of which the answer is no.
+type finding struct {
+	key   snapshot.Key
+	cause cause
+	text  string
+}
+
+// name is how --accept-loss names the item.
+func (f finding) name() string { return plaintext.Line(f.key.String()) }
+
+func (c Clusters) findings(d compare.Diff) []finding {
+	all := slices.Concat(c.lostSettings(), c.failedChecks(), c.differences(d))
+	for _, each := range d.DisagreedAfter {
+		if key := snapshot.KeyOfDisagreement(each); key.Kind != snapshot.Ephemeral {
+			all = append(all, finding{key, nodesDisagree, "in the new cluster: " + snapshot.DescribeDisagreement(each)})
+		}
+	}
+	for _, u := range c.New.Users {
+		if c.HasRandomPassword(u) {
+			key := snapshot.Key{Kind: snapshot.User, Name: u.Name}
+			all = append(all, finding{key, randomPassword, key.String() + ": still has the random password of the restore"})
+		}
+	}
+
+	return all
+}
+
+func (c Clusters) lostSettings() (all []finding) {
+	for _, s := range c.Expired {
+		text := s.String() + ": copied earlier, and now gone from both clusters"
+		switch {
+		case !s.IsLost:
+		case len(s.Fields) == 0:
+			all = append(all, finding{s.Key, lostWithoutValues, text})
+		default:
+			all = append(all, finding{s.Key, lostWithValues, text + ": " + strings.Join(s.Fields, ", ")})
+		}
+	}
+
+	return all
+}
+
+// failedChecks finds the instances that consumers would lose. A comparison of snapshots excuses the result of a health check, because
+// time passes between its sides. Here both clusters check the same instance at the same time.
+func (c Clusters) failedChecks() (all []finding) {
+	old := c.Old.Items()
+	failed := c.New.Items()
+	maps.DeleteFunc(failed, func(key snapshot.Key, it snapshot.Item) bool {
+		wasHealthy := old[key].Count > 0 && !old[key].IsUnhealthy && old[key].Attributes[snapshot.HealthyAttribute] == ""
+		return !it.IsUnhealthy || !wasHealthy
+	})
+
+	for _, key := range slices.SortedFunc(maps.Keys(failed), snapshot.CompareKeys) {
+		all = append(all, finding{key, failedCheck, key.String() + ": healthy only at the old cluster"})
+	}
+
+	return all
+}
+
+func (c Clusters) differences(d compare.Diff) (all []finding) {
+	oldServices := c.Old.ServicesByKey()
+	belongsToNew := c.movedItems()
+	for _, s := range c.Expired {
+		belongsToNew[s.Key] = true
+	}
+
+	for _, change := range d.Changes {
+		_, isOfOldService := oldServices[change.Owner()]
+		switch {
+		case change.Kind == snapshot.Service && change.How == snapshot.Changed && change.IsLoss(): // clients do not get what is stored
+			all = append(all, finding{change.Key, notServed, change.String()})
+		case change.Kind == snapshot.Ephemeral || change.Kind == snapshot.Service: // they come and go with the clients
+		case change.Kind == snapshot.Settings && !isOfOldService: // the old cluster has removed the service that its clients have left
+		case change.How == snapshot.New && (compare.IsBuiltInAdministrator(change.Key) || belongsToNew[change.Key]):
+		case change.How == snapshot.New || change.IsLoss():
+			all = append(all, finding{change.Key, c.causeOf(change), change.String() + sides[change.How]})
+		}
+	}
+
+	return all
+}
+
+var sides = map[snapshot.How]string{snapshot.New: ": only the new cluster has it", snapshot.Missing: ": only the old cluster has it"}
+
+// causeOf begins with the changes that no catch-up repairs.
+func (c Clusters) causeOf(change compare.Change) cause {
+	switch {
+	case change.Reason == compare.NotServed:
+		return notServed
+	case change.Kind == snapshot.Access:
+		return otherAccess
+	case change.Kind == snapshot.Role && change.Member == snapshot.AdministratorRole && change.How == snapshot.Missing:
+		return missingAdministrator
+	case c.isOfNewAdministrator(change.Key):
+		return newAdministrator
+	case change.IsMadeUnhealthy:
+		return madeUnhealthy
+	case change.How == snapshot.New && change.Kind == snapshot.Instance:
+		return newInstance
+	case change.How == snapshot.New:
+		return newItem
+	}
+
+	return notCopied
+}
+
+// isOfNewAdministrator reports whether an item is a user who is an administrator only at the new cluster, or that role.
+func (c Clusters) isOfNewAdministrator(key snapshot.Key) bool {
+	role := seed.Role{Role: snapshot.AdministratorRole, User: key.Name}
+	isUserOrRole := key.Kind == snapshot.User || key == snapshot.RoleKey(role)
+
+	return isUserOrRole && slices.Contains(c.New.Roles, role) && !slices.Contains(c.Old.Roles, role)
+}
+
+// movedItems returns the instances that the user has kept, and their settings. Those settings count only while the old cluster has an
+// instance for them, because servers drop them with the last instance.
+func (c Clusters) movedItems() map[snapshot.Key]bool {
+	moved := map[snapshot.Key]bool{}
+	mark := func(s seed.Service, i seed.Instance, hasMoved bool) {
+		moved[snapshot.InstanceKey(s, i)] = hasMoved
+		moved[snapshot.ClusterKey(s, i)] = hasMoved
+		moved[snapshot.ServiceKey(snapshot.Settings, s, "")] = hasMoved
+	}
+
+	for _, s := range c.New.Services {
+		for _, i := range s.Instances {
+			if c.HasMoved(snapshot.InstanceKey(s, i)) {
+				mark(s, i, true)
+			}
+		}
+	}
+	for _, s := range c.Old.Services {
+		for _, i := range s.Instances {
+			mark(s, i, false)
+		}
+	}
+
+	return moved
+}
