@@ -148,6 +148,10 @@ func TestBoundaries(t *testing.T) {
 			s.shows(0, 1, 1, Present)
 			s.shows(1, 2, 26+bad, Absent)
 		}},
+		{"a listener is notified more than once a second", "no-notification-loop", Notifications, "loop", func(s script, bad int) {
+			s.shows(0, 1, 15, "a")
+			s.shows(0, 16-bad, 16-bad, "a")
+		}},
 		{"two leaders", "one-leader", Leaders, "two-leaders", func(s script, bad int) {
 			s.shows(0, 1, 1, "a")
 			s.shows(1, 50, 50, []string{"a", "b"}[bad])

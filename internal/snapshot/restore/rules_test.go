@@ -8,6 +8,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
 
@@ -141,5 +142,80 @@ func TestTheAdviceForPasswordsFitsTheStorage(t *testing.T) {
 		g.Expect(plan.AccountAdvice()).To(c.advice)
 		g.Expect(record.HasRandomPassword(plan.found.Users[0])).To(Equal(c.isCreated))
 		g.Expect(record.HasRandomPassword(seed.User{Name: "bob", PasswordHash: "another"})).To(BeFalse())
+	}
+}
+
+func TestAnItemIsGoneOnlyIfAllNodesShowThat(t *testing.T) {
+	const (
+		failed         = "unread: [{part: configs, cause: failed}]"
+		failedAtSecond = "unread: [{part: configs, node: b, cause: failed}]"
+		disputed       = `disagreements: [{kind: configuration, namespace: prod, name: "DEFAULT_GROUP@@a", node: b, how: missing}]`
+	)
+
+	for _, c := range []struct {
+		source, server string
+		isGone         bool
+	}{
+		{isGone: true},
+		{source: failed}, {source: failedAtSecond}, {server: failedAtSecond}, {source: disputed}, {server: disputed},
+		{source: "onlyNamespaces: [public]"}, {source: "unread: [{part: unlistedConfigs, cause: unsupported}]"},
+	} {
+		g := NewWithT(t)
+		record := NewCopy()
+		g.Expect(record.Record(equalSides(parse(t, inProd)))).To(Succeed())
+		found := parse(t, inProd+"snapshot: {time: now, "+c.server+"}")
+		p := planner{copied: record.items, found: found, present: found.Items()}
+
+		gone := p.goneItems(parse(t, "snapshot: {time: now, "+c.source+"}"), nil)
+
+		g.Expect(len(gone) > 0).To(Equal(c.isGone), "%+v", c)
+	}
+}
+
+func TestWhatIsLeftAfterAWriteIsAProblem(t *testing.T) {
+	key := snapshot.Key{Kind: snapshot.Config, Name: "a"}
+	w := writer{written: map[snapshot.Key]bool{key: true, userKey("bob"): true}}
+	for _, c := range []struct {
+		steps   []Step
+		changed snapshot.Key
+		says    []any
+	}{
+		{nil, key, []any{"was written, but the server has changed it: type"}},
+		{[]Step{{Key: key, deletes: true}}, key, []any{"was deleted, but the server still shows it"}},
+		{[]Step{{Key: key, Obstacle: "it lacks its key"}}, key, []any{"was written, but it lacks its key"}},
+		{nil, userKey("bob"), nil},
+		{nil, webSettings, nil},
+	} {
+		left := &Plan{Steps: c.steps}
+		left.Diff.Changes = []compare.Change{{Key: c.changed, How: snapshot.Changed, Detail: "type"}}
+
+		var details []string
+		for _, problem := range w.problems(left) {
+			details = append(details, problem.Detail)
+		}
+
+		NewWithT(t).Expect(details).To(ConsistOf(c.says...))
+	}
+}
+
+func TestALaterRoundOverwritesOnlyWhatWasPlannedAndSaved(t *testing.T) {
+	for _, c := range []struct {
+		field                      string
+		isPlanned, isSaved, isKept bool
+	}{{"weight", true, true, false}, {"weight", true, false, true}, {"weight", false, true, true}, {snapshot.HealthyAttribute, false, false, false}} {
+		later := &Plan{Steps: []Step{{Key: webSettings, Fields: []string{c.field}}}}
+		first := equalSides(parse(t, protectedWeb))
+		first.options.SaveBackup = func(snapshot.Snapshot) error { return nil }
+		if c.isPlanned {
+			first.Steps = later.Steps
+		}
+		if c.isSaved {
+			first.replaced = replacements{webSettings: {}}
+		}
+
+		w := writer{kept: map[snapshot.Key]bool{}}
+		w.keepUnplanned(first, later)
+
+		NewWithT(t).Expect(w.kept[webSettings]).To(Equal(c.isKept), "%+v", c)
 	}
 }
