@@ -89,3 +89,19 @@ func TestAMoveEndsWhenTheDataIsEqualAndTheLastClientHasLeft(t *testing.T) {
 	NewWithT(t).Eventually(func() string { return run(t, "upgrade", "cutover", old, now).stdout }, "1m").Should(ContainSubstring("off? Yes"))
 	run(t, "upgrade", "cutover", old, old).check(t, reports.ExitUsage, "expected two clusters")
 }
+
+func TestCutoverDoesWithoutALoginOnlyAtAnOpenOldCluster(t *testing.T) {
+	t.Parallel()
+	guarded := func(password string) string {
+		return refserver.RunT(t, refserver.WithAuthentication(refserver.PasswordAuthentication(password))).Addr()
+	}
+	open := refserver.RunT(t).Addr()
+	now := guarded("s3cret")
+	cutover := func(sides ...string) []string {
+		return append([]string{"upgrade", "cutover", "--user", "nacos", "--password", "s3cret"}, sides...)
+	}
+
+	expectOutput(t, run(t, cutover(open, now)...), reports.ExitFailed, "--accept-loss 'anonymous request to read configurations'")
+	run(t, cutover(now, open)...).check(t, reports.ExitTarget, "to accept user")
+	run(t, cutover(guarded("another"), now)...).check(t, reports.ExitTarget, "to accept user")
+}

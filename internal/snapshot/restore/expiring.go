@@ -94,8 +94,8 @@ func copySetting(key snapshot.Key, to *seed.Service, from seed.Service) {
 // ExpiredSetting is a copied setting of a service or a cluster that the source no longer has, nor any instance for it.
 type ExpiredSetting struct {
 	snapshot.Key
-	// IsLost is true if the target lacks the setting too.
-	IsLost bool
+	// IsLost is true if the target lacks the setting too, or if IsOnEmptyService: then the target is about to drop it.
+	IsLost, IsOnEmptyService bool
 	// Fields names the attributes that had other values than their defaults. It is empty if the record has no values.
 	Fields []string
 }
@@ -116,12 +116,12 @@ func (c *Copy) ExpiredSettings(source, target snapshot.Snapshot) (all []ExpiredS
 		switch {
 		case !snapshot.WasRead(source.About(), key) || !snapshot.WasRead(target.About(), key):
 		case atSource[key].Count > 0 || usedAtSource[key]: // the source still says what clients should get
-		case atTarget[key].Count > 0:
+		case atTarget[key].Count > 0 && !atTarget[key].Expires:
 			all = append(all, ExpiredSetting{Key: key})
 		case key.Kind == snapshot.Cluster && (!usedAtTarget[key] || services[key.Owner()].Ephemeral): // there is no instance to check
 		case setting.HadPersistentInstances && !usedAtTarget[key]: // such instances do not expire, so somebody has ended the service
 		default:
-			all = append(all, ExpiredSetting{Key: key, IsLost: true, Fields: setting.fields()})
+			all = append(all, ExpiredSetting{Key: key, IsLost: true, IsOnEmptyService: atTarget[key].Expires, Fields: setting.fields()})
 		}
 	}
 

@@ -29,18 +29,19 @@ func equalSides(s snapshot.Snapshot) *Plan {
 
 func TestWhichCopiedSettingsAreLost(t *testing.T) {
 	for name, c := range map[string]struct{ copied, source, target, lostField string }{
-		"the providers have moved":        {protectedWeb, "", plainWeb, "protectThreshold"},
-		"no provider runs":                {protectedWeb, "", "", "protectThreshold"},
-		"a persistent provider has moved": {protectedDB, "", plainDB, "protectThreshold"},
-		"a health check":                  {uncheckedDB, "", plainDB, "checker"},
-		"only defaults were copied":       {plainWeb, "", plainWeb, ""},
-		"the source has them":             {protectedWeb, protectedWeb, plainWeb, ""},
-		"the target has them":             {protectedWeb, "", protectedWeb, ""},
-		"both sides were reset":           {protectedDB, plainDB, plainDB, ""},
-		"a persistent service has ended":  {protectedDB, "", "", ""},
-		"a cluster has ended":             {uncheckedDB, "", "", ""},
-		"the source was not read":         {protectedWeb, hiddenNaming, plainWeb, ""},
-		"the target was not read":         {protectedWeb, "", hiddenNaming, ""},
+		"the providers have moved":         {protectedWeb, "", plainWeb, "protectThreshold"},
+		"no provider runs":                 {protectedWeb, "", "", "protectThreshold"},
+		"a persistent provider has moved":  {protectedDB, "", plainDB, "protectThreshold"},
+		"the target is about to drop them": {protectedWeb, "", `services: [{name: web, protectThreshold: 0.6}]`, "protectThreshold"},
+		"a health check":                   {uncheckedDB, "", plainDB, "checker"},
+		"only defaults were copied":        {plainWeb, "", plainWeb, ""},
+		"the source has them":              {protectedWeb, protectedWeb, plainWeb, ""},
+		"the target has them":              {protectedWeb, "", protectedWeb, ""},
+		"both sides were reset":            {protectedDB, plainDB, plainDB, ""},
+		"a persistent service has ended":   {protectedDB, "", "", ""},
+		"a cluster has ended":              {uncheckedDB, "", "", ""},
+		"the source was not read":          {protectedWeb, hiddenNaming, plainWeb, ""},
+		"the target was not read":          {protectedWeb, "", hiddenNaming, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

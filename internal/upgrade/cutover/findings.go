@@ -41,6 +41,10 @@ func (c Clusters) findings(d compare.Diff) []finding {
 func (c Clusters) lostSettings() (all []finding) {
 	for _, s := range c.Expired {
 		text := s.String() + ": copied earlier, and now gone from both clusters"
+		if s.IsOnEmptyService {
+			text = s.String() + ": gone from the old cluster, and the new cluster drops them unless a provider registers"
+		}
+
 		switch {
 		case !s.IsLost:
 		case len(s.Fields) == 0:

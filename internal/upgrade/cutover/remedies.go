@@ -129,5 +129,6 @@ func (c Clusters) passwordRoute() string {
 		return "/nacos/v1/auth/users" + parameters
 	}
 
-	return "/nacos/v3/auth/user" + parameters
+	// With the default settings of 3.2.2, the main port answers this request with 401, even to an administrator.
+	return "/v3/auth/user" + parameters + " at the port of the console"
 }

@@ -123,3 +123,11 @@ func TestWhatCostsClientsNothingNeedsNoRemedy(t *testing.T) {
 		g.Expect(Decide(clusters)).To(And(HaveField("Answer", Yes), HaveField("Remedies", BeEmpty())), name)
 	}
 }
+
+func TestNacos3TakesAPasswordAtItsConsole(t *testing.T) {
+	g := NewWithT(t)
+	clusters := clustersOf(g, user, user)
+	clusters.New.Seed.Snapshot.Nodes[0].Version = "3.2.2"
+
+	g.Expect(clusters.remedyFor(randomPassword, nil)).To(ContainSubstring("PUT /v3/auth/user (username, newPassword) at the port of the console"))
+}

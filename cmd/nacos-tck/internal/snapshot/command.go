@@ -54,7 +54,18 @@ func (f *snapshotFlags) servers() string {
 
 func (f *snapshotFlags) command(c *cobra.Command) Command {
 	f.options.Progress = cli.Notifier(c)
-	connect := func(urls string, use func(*fixtures.Target) error) error {
+
+	return Command{
+		Options: f.options, Update: f.update, CatchUp: f.catchUp, IsSameSource: f.sameSource, HealthyInstances: restore.Choice(f.healthy),
+		Out: c.OutOrStdout(), WithTarget: f.target.Command, Connect: f.connector(c, true),
+	}
+}
+
+// connector is the type of Command.Connect.
+type connector = func(urls string, use func(*fixtures.Target) error) error
+
+func (f *snapshotFlags) connector(c *cobra.Command, logsIn bool) connector {
+	return func(urls string, use func(*fixtures.Target) error) error {
 		if f.options.Rate < 0 {
 			return exit.Usage("--%s: expected a number of requests per second, or 0 for no limit, found %d", f.rateName, f.options.Rate)
 		}
@@ -69,13 +80,14 @@ func (f *snapshotFlags) command(c *cobra.Command) Command {
 		if err := servers.Complete(); err != nil {
 			return err
 		}
+		if !logsIn {
+			servers.User = ""
+			servers.Password = ""
+			servers.PasswordFrom = ""
+		}
+
 		reading := target.Options{Use: target.Reading, Unsupported: []string{fixtures.GRPC}}
 		return servers.Use(c, reading, func(open *target.Servers) error { return use(open.Source.Target()) })
-	}
-
-	return Command{
-		Options: f.options, Update: f.update, CatchUp: f.catchUp, IsSameSource: f.sameSource, HealthyInstances: restore.Choice(f.healthy),
-		Out: c.OutOrStdout(), WithTarget: f.target.Command, Connect: connect,
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -31,7 +32,8 @@ func NewCutover() *cobra.Command {
 		Short: "Tell whether the old cluster of a move can be switched off",
 		Long: `Tell whether the old cluster can be switched off after a move to a new cluster. It changes nothing on the servers.
 
-OLD and NEW are the URLs of all nodes, or kube://NAMESPACE. Both get the same login. The command lists the clients that are left at OLD,
+OLD and NEW are the URLs of all nodes, or kube://NAMESPACE. Both get the same login; if OLD refuses it, OLD is read without a login.
+The command lists the clients that are left at OLD,
 the consumers that do not see their providers, the data that differs, and what no server can show. It also names the instances
 that are healthy only at OLD, and the settings that a restore from this machine has copied, and that both clusters have dropped since.
 The lines "to do" have a remedy for each.
@@ -55,6 +57,7 @@ Two names for one server are refused.`,
 
 			command := f.command(c)
 			command.AcceptedLosses = accepted
+			command.Connect = command.withOptionalLogin(args[0], f.connector(c, false))
 			if f.servers() == "" {
 				command.WithTarget = func(words ...string) string { return f.target.Command(append(words, f.flagFor(args[1]))...) }
 			}
@@ -68,6 +71,34 @@ Two names for one server are refused.`,
 	help.Hide(c, "namespace")
 
 	return c
+}
+
+// withOptionalLogin returns a Connect that does without the login at the old servers if they refuse it. Nacos 2.2.3 refuses every login
+// while its authentication is off, and Nacos 3 needs a login even then. What the old servers then withhold is unread, and so prevents a yes.
+func (c Command) withOptionalLogin(oldURLs string, anonymous connector) connector {
+	mention := sync.OnceFunc(func() { c.Options.Progress("the old cluster refuses the login, so it is read without a login") })
+
+	return func(urls string, use func(*fixtures.Target) error) error {
+		// The error of use can be a refusal by the new servers.
+		isConnected := false
+		noted := func(t *fixtures.Target) error {
+			isConnected = true
+			return use(t)
+		}
+
+		err := c.Connect(urls, noted)
+		if urls != oldURLs || isConnected || !fixtures.IsLoginRefused(err) {
+			return err
+		}
+
+		mention()
+		anonymousErr := anonymous(urls, noted)
+		if !isConnected {
+			return err
+		}
+
+		return anonymousErr
+	}
 }
 
 // flagFor returns the flag that names the servers of an argument.
