@@ -16,6 +16,16 @@ type decoder struct {
 	required, notNull names
 	// types has the properties whose values the library does not convert.
 	types map[string]jsonType
+	// booleans has the texts and numbers that the library takes for a boolean all the same, in lower case.
+	booleans []string
+}
+
+// booleansOfPydantic are the values that pydantic 2 converts.
+var booleansOfPydantic = strings.Fields("0 1 f t n y no yes off on false true")
+
+func (d decoder) canRead(value any, want jsonType) bool {
+	isConverted := want == aBoolean && slices.Contains(d.booleans, strings.ToLower(fmt.Sprint(value)))
+	return value == nil || typeOf(value) == want || isConverted
 }
 
 // names has names of properties, separated by spaces. Its keys are payload types, or the following kinds of objects.
@@ -103,7 +113,7 @@ func (d decoder) checkPresence(object map[string]any, kind string) *match.Fault 
 }
 
 func (d decoder) decodeProperty(name string, value any) *match.Fault {
-	if want, isTyped := d.types[name]; isTyped && value != nil && typeOf(value) != want {
+	if want, isTyped := d.types[name]; isTyped && !d.canRead(value, want) {
 		return unusable("Answers have %s in `%s`, where clients need %s", typeOf(value), name, want)
 	}
 	if name != serviceInfo && name != host && name != changedConfig {

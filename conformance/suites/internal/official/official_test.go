@@ -92,6 +92,7 @@ func TestWhichClientsCanRead(t *testing.T) {
 		{push, `"requestId":"1",`, ``, []string{"go"}},
 		{push, `"clusters":""`, `"clusters":"DEFAULT"`, []string{"go", "python", "csharp"}},
 		{push, `"name":"s"`, `"name":"g@@s"`, []string{"java2", "go", "python", "csharp"}},
+		{ConfigRead, `"beta":false`, `"beta":false,"tag":"false"`, []string{"go"}},           // as r-nacos answers the client for Python
 		{ConfigRead, `"beta":false`, `"beta":false,"tag":false`, []string{"rust", "csharp"}}, // as Polaris answers
 		{ConfigRead, `"md5":"0",`, ``, []string{"rust"}},
 	} {

@@ -228,7 +228,8 @@ var python = Client{
 				serviceInfo: "cacheMillis hosts lastRefTime checksum allIps reachProtectionThreshold",
 				host:        "instanceId weight healthy enabled ephemeral clusterName serviceName metadata",
 			},
-			types: merged(typed(aText, texts), typed(aBoolean, "tag")), // it converts texts to numbers
+			types:    merged(typed(aText, texts), typed(aBoolean, "tag")), // it converts texts to numbers
+			booleans: booleansOfPydantic,
 		},
 		notifiedBy: groupApart, order: increasing, assumesUsable: true, checksAllTypes: true, ignoresTenant: true,
 	},
