@@ -251,7 +251,7 @@ func (a *Attempt) race(ctx context.Context, c *testcase.Case) {
 
 	request := a.Prepare(ctx, c.Route, c.ForRequestAndReads, nil)
 	rival := a.Prepare(ctx, c.Rival.Route, c.Rival.With, nil)
-	defer a.run.takeTurnFor(c.Route)()
+	defer a.run.TakeTurn()()
 
 	var both sync.WaitGroup
 	both.Go(func() { request() })

@@ -61,9 +61,6 @@ type Run struct {
 	// earlierReads has the results that readOneBefore shares.
 	earlierReads sync.Map
 
-	// hanging has the routes whose last request has hung while the server answered other requests.
-	hanging sync.Map
-
 	failedMu       sync.Mutex
 	failedRequests []judge.FailedRequest
 }

@@ -50,7 +50,7 @@ func (a *Attempt) Send(ctx context.Context, r *description.Route, with descripti
 // sendBroken is send with further variables that make the request malformed.
 func (a *Attempt) sendBroken(ctx context.Context, r *description.Route, with, broken description.Variables) Response {
 	send := a.Prepare(ctx, r, with, broken)
-	defer a.run.takeTurnFor(r)()
+	defer a.run.TakeTurn()()
 	return send()
 }
 
@@ -176,8 +176,6 @@ func (a *Attempt) transmit(ctx context.Context, conn *session.Conn, r descriptio
 
 	// A request that hangs, or a read that is always late, is the fault of the server, unless the server is slow for all.
 	isHanging := othersAreAnswered() && (answer.IsMissing() || !r.Route.IsWrite())
-	a.run.noteHanging(r.Route, isHanging, answer)
-
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.exchanges = append(a.exchanges, x)
