@@ -5,6 +5,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
@@ -17,7 +18,7 @@ func WriteAnnotations(w io.Writer, run *Run) error {
 	const longest = 500
 	var b strings.Builder
 	for _, e := range run.changes() {
-		if e.impact == noImpact {
+		if e.Impact == gate.NoImpact {
 			break
 		}
 
@@ -30,7 +31,7 @@ func WriteAnnotations(w io.Writer, run *Run) error {
 		if e.Fails() {
 			lines = append(lines, "To accept it, add "+run.acceptFlag()+" to the command of the run.")
 		}
-		b.WriteString(annotation(e.Fails(), fmt.Sprintf("%d. %s (%s)", e.Number, impactTitles[e.impact], e.Extent()), lines...))
+		b.WriteString(annotation(e.Fails(), fmt.Sprintf("%d. %s (%s)", e.Number, impactTitles[e.Impact], e.Extent()), lines...))
 	}
 
 	for _, s := range run.Statements {

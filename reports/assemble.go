@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 )
 
 // Assemble returns the outcome of a run from its log.
@@ -237,7 +239,7 @@ func (r *Run) findings() (findings []Finding) {
 	}
 
 	for _, e := range r.changes() {
-		if e.impact != noImpact {
+		if e.Impact != gate.NoImpact {
 			findings = append(findings, e.finding())
 		}
 	}

@@ -4,6 +4,10 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/gate"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
 // BaselineRun names the earlier run that a run is compared with.
@@ -55,60 +59,6 @@ type BaselineComparison struct {
 
 	Differences []Difference `json:"differences,omitempty"`
 }
-
-// Difference is what a server does differently than the baseline.
-type Difference struct {
-	// Case is the id of a case of the sweep, or else of the check. For intermittent errors it is the route.
-	Case  string         `json:"case"`
-	Route string         `json:"route,omitempty"`
-	Kind  DifferenceKind `json:"kind"`
-	// Cause is the same for the differences that one change of the server has probably made. Detail has the values.
-	Cause  string `json:"cause"`
-	Detail string `json:"detail"`
-	// Value is what the server now does, in a form that is the same in each run.
-	Value string `json:"value,omitempty"`
-	// Count is the number of intermittent errors, and Check a check that has met them. Other differences lack both.
-	Count int    `json:"count,omitempty"`
-	Check string `json:"check,omitempty"`
-	// IsLoss is true if those errors are lost writes or wrong data, and IsOpenAccess if they are forbidden requests that were carried out.
-	IsLoss       bool `json:"loss,omitempty"`
-	IsOpenAccess bool `json:"openAccess,omitempty"`
-	// IsDeclared is true if the jars of the builds differ in a route. Such a difference needs no repetition.
-	IsDeclared bool `json:"declared,omitempty"`
-	// IsInapplicable is true for a check that no longer applies. IsOpenAccess is then true if its API no longer asks for a login.
-	IsInapplicable bool `json:"inapplicable,omitempty"`
-	// RenamedTo is the name under which the answer now has the value of a lost property.
-	RenamedTo string `json:"renamedTo,omitempty"`
-	// IsEffect is true if a read after the request of the case differs.
-	IsEffect bool `json:"effect,omitempty"`
-	// Requests are that request and that read, as lines of a shell script, in which gRPC payloads are comments. Setup creates their data.
-	// Only the first of similar cases has it, and there HasSetup is true, also if the case needs no data.
-	HasSetup bool     `json:"hasSetup,omitempty"`
-	Setup    []string `json:"setup,omitempty"`
-	Requests []string `json:"requests,omitempty"`
-	// Before and After are the answers of the baseline and of this run.
-	Before string `json:"before,omitempty"`
-	After  string `json:"after,omitempty"`
-	// Answer is absent from differences without two answers, and from reports of release 0.6.0.
-	Answer *AnswerChange `json:"answer,omitempty"`
-	// Attempts is absent from old data, from differences without two answers, and from reports up to release 0.7.0.
-	Attempts *Attempts `json:"attempts,omitempty"`
-	// Fails is true if the difference fails the run. Accepted is the reason of an expectation that accepts it.
-	Fails    bool   `json:"fails,omitempty"`
-	Accepted string `json:"accepted,omitempty"`
-}
-
-// DifferenceKind says whether a difference can break clients. Only ChangedBehaviour fails a run without the strict tier.
-type DifferenceKind string
-
-const (
-	ChangedBehaviour DifferenceKind = "behaviour"
-	NewProperty      DifferenceKind = "new-property"
-	NewWording       DifferenceKind = "new-wording"
-	NewRoute         DifferenceKind = "new-route"
-	TowardsNacos     DifferenceKind = "towards-nacos"
-	FailureGone      DifferenceKind = "failure-gone"
-)
 
 // Reason codes of failures in a run with a baseline.
 const (
@@ -162,18 +112,18 @@ func (r *Run) compareWith(b *Baseline, expectations []Expectation, confirmation 
 
 		for j := range c.Baseline.Differences {
 			d := &c.Baseline.Differences[j]
-			at := slices.IndexFunc(b.Accepted, d.isAcceptedBy)
-			if at >= 0 {
-				d.Accepted = b.Accepted[at].Reason
-				used[b.Accepted[at]] = true
+			accepting := gate.Accepting(*d, b.Accepted)
+			for _, a := range accepting {
+				d.Accepted = a.Reason
+				used[a] = true
 			}
-			d.Fails = at < 0 && (d.Kind == ChangedBehaviour || isStrict)
+			d.Fails = len(accepting) == 0 && (d.Kind == ChangedBehaviour || isStrict)
 		}
 		c.doubtUndecided()
 		c.failForDifferences()
 	}
 
-	unused := filter(b.Accepted, func(a Acceptance) bool { return !used[a] })
+	unused := lists.Filter(b.Accepted, func(a Acceptance) bool { return !used[a] })
 	r.UntestedAcceptances = r.untested(b, unused)
 
 	markBlocked(r.Checks) // the statements count the findings
@@ -328,7 +278,7 @@ func (r *Run) baselineStatements(b *Baseline) []Statement {
 		return all
 	}
 
-	text := "Not compared: " + joinWithAnd(parts) + "."
+	text := "Not compared: " + plaintext.JoinWithAnd(parts) + "."
 	if version := b.Run.ToolVersion; sum.NotInBaseline+newChecks > 0 && version != "" && version != r.Tool.Version {
 		text += " The baseline is from nacos-tck " + version + ": to compare everything, test the last good build again with --out."
 	}

@@ -4,35 +4,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 )
-
-// Acceptance names a difference from the baseline that does not fail a run.
-type Acceptance struct {
-	// Case and Cause are those of the difference.
-	Case   string `json:"case"`
-	Cause  string `json:"cause"`
-	Reason string `json:"reason"`
-	// Value is the value of the difference, and Limit its highest count. An empty field accepts anything.
-	Value string `json:"value,omitempty"`
-	Limit int    `json:"limit,omitempty"`
-	// HasFirstRules is true if the value was found by the rules of release 0.6.0.
-	HasFirstRules bool `json:"firstRules,omitempty"`
-}
-
-func (d Difference) isAcceptedBy(a Acceptance) bool {
-	if a.Case != d.Case || a.Cause != d.Cause {
-		return false
-	}
-	return (a.Value == "" || a.Value == d.Value || a.Value == d.ValueToAccept()) && (a.Limit == 0 || d.Count <= a.Limit)
-}
-
-// ValueToAccept returns the value for an expectations file. It has the new name of a property, so that it does not accept a loss.
-func (d Difference) ValueToAccept() string {
-	if d.RenamedTo == "" {
-		return d.Value
-	}
-	return d.Value + "; renamed to " + d.RenamedTo
-}
 
 // withoutValues returns the warning about accepted changes that lack their values, or none.
 func (b *Baseline) withoutValues() []Statement {
@@ -69,14 +43,14 @@ func (r *Run) untested(b *Baseline, all []Acceptance) []Acceptance {
 			isCompared[s.Case] = false
 		}
 	}
-	return filter(all, func(a Acceptance) bool { return !isCompared[a.Case] && !hasOtherValue[[2]string{a.Case, a.Cause}] })
+	return lists.Filter(all, func(a Acceptance) bool { return !isCompared[a.Case] && !hasOtherValue[[2]string{a.Case, a.Cause}] })
 }
 
 // unusedStatements returns the warnings about the acceptances that match no difference.
 func (r *Run) unusedStatements(unused []Acceptance) (all []Statement) {
 	const risk = ", because they could hide a later change."
 
-	tested := filter(unused, func(a Acceptance) bool { return !slices.Contains(r.UntestedAcceptances, a) })
+	tested := lists.Filter(unused, func(a Acceptance) bool { return !slices.Contains(r.UntestedAcceptances, a) })
 	if len(tested) > 0 {
 		all = append(all, unusedStatement(tested, "Remove those cases"+risk))
 	}
@@ -90,7 +64,7 @@ func (r *Run) unusedStatements(unused []Acceptance) (all []Statement) {
 
 func unusedStatement(unused []Acceptance, advice string) Statement {
 	// An entry of the file has an acceptance for each of its cases.
-	entries := groupBy(unused, func(a Acceptance) [3]string { return [3]string{a.Cause, a.Value, a.Reason} })
+	entries := lists.GroupBy(unused, func(a Acceptance) [3]string { return [3]string{a.Cause, a.Value, a.Reason} })
 	s := Statement{
 		Topic: "unused-acceptances", Kind: StatementWarning,
 		Text: fmt.Sprintf("The expectations file has %s with %s that the run does not have. %s",

@@ -7,6 +7,10 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/gate"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
 // newResults returns the checks that have an unexpected result for another reason than their differences.
@@ -19,7 +23,7 @@ func (r *Run) newResults() []CheckResult {
 		}
 	}
 
-	checks := filter(r.Checks, func(c CheckResult) bool { return c.Expectation.Status != Expected && c.Code != Changed })
+	checks := lists.Filter(r.Checks, func(c CheckResult) bool { return c.Expectation.Status != Expected && c.Code != Changed })
 	for i, c := range checks {
 		if !c.deviates() || c.Deviation.Consequence == nil {
 			continue
@@ -52,7 +56,7 @@ func titleOfChecks(p Problem) string {
 		properties = append(properties, s.Property)
 	}
 	if len(properties) > 0 && !slices.Contains(properties, "") && len(p.Checks) == 1 {
-		return route + " no longer has a valid " + someOf(properties, mostInTitle)
+		return route + " no longer has a valid " + plaintext.SomeOf(properties, gate.MostInTitle)
 	}
 	return p.Title + " (at " + route + ")"
 }
@@ -88,62 +92,6 @@ func (c CheckResult) wasForbidden() bool {
 	return x.Status == http.StatusForbidden || x.Status == http.StatusUnauthorized
 }
 
-// followsWrite reports whether a check has failed at the data of a write whose ordinary effect has changed.
-func (c CheckResult) followsWrite(d *checkDifference) bool {
-	if !d.blamesWrite || !d.Answer.IsOrdinary || c.Deviation == nil || c.Deviation.AfterWrite != d.request() {
-		return false
-	}
-
-	switch kind := c.Deviation.Kind; d.Answer.form() {
-	case otherValue:
-		return kind == WrongContent && mentions(c.Reason, d.Answer.Property)
-	case fewerItems:
-		return kind == WrongContent || kind == MissingMessage || kind == MissingEntry
-	default:
-		return kind == WrongContent || kind == MissingMessage
-	}
-}
-
-// failsBecauseOf returns a function that reports whether the evidence of a failed check has one of the new answers of an entry.
-// An entry explains no check with a worse impact, because the check would lose its heading.
-func (c CheckResult) failsBecauseOf() func(entry) bool {
-	var exchanges []exchange
-	for _, e := range c.Evidence {
-		var x exchange
-		if json.Unmarshal(e.Data, &x) == nil {
-			exchanges = append(exchanges, x)
-		}
-	}
-
-	return func(e entry) bool {
-		return e.Fails() && failed(c.Verdict) && e.impact <= c.impact() && slices.ContainsFunc(e.Differences, func(d *checkDifference) bool {
-			hasMet := func(x exchange) bool { return c.hasMet(d.Difference, x) }
-			return c.followsWrite(d) || c.isEffectOf(d.Difference) || slices.ContainsFunc(exchanges, hasMet)
-		})
-	}
-}
-
-// hasMet reports whether an exchange of the check shows a difference. The same route is not enough, because most checks share a few reads.
-func (c CheckResult) hasMet(d Difference, x exchange) bool {
-	a := d.answer()
-	if !x.isFor(a.Route) || x.Status != a.After.Status {
-		return false
-	}
-
-	isDirect := !d.IsEffect && (a.IsOrdinary || a.IsOfCaller)
-	switch {
-	case a.isAboutData() && a.Part == PartProperty && !a.isOfWholeBody():
-		return (isDirect || a.AgedItem != "") && mentions(c.Reason, a.Property)
-	case a.isAboutData():
-		return isDirect && a.Part != PartOrder // the checks accept lists in any order
-	case a.After.Class == AnswerSuccess && a.IsOfCaller: // the evidence must be the request that should have been forbidden, and no set-up
-		return c.Area == authArea && len(c.Evidence) == 1 && c.impact() != newError && c.impact() != accessRefused
-	case a.After.Class == AnswerSuccess:
-		return c.Deviation != nil && c.Deviation.Kind == Accepted
-	}
-	return a.Part == PartStatus && hasWordsOf(x.Body, a.After.gist())
-}
-
 // isFor reports whether the request has a route: a method with a path, or a payload type.
 func (x exchange) isFor(route string) bool {
 	method, path, isHTTP := strings.Cut(route, " ")
@@ -155,6 +103,58 @@ func (x exchange) isFor(route string) bool {
 	return x.Method == method && matches("*"+path, url)
 }
 
-func hasWordsOf(text, words string) bool {
-	return !slices.ContainsFunc(strings.Fields(words), func(word string) bool { return !strings.Contains(text, word) })
+const (
+	authArea = "auth"
+	// forbiddenEffect is the requirement whose checks fail with a read, although a permission is their subject.
+	forbiddenEffect = "auth.refused-without-effect"
+)
+
+// impact returns how bad the unexpected result of a check is.
+func (c CheckResult) impact() gate.Impact {
+	switch {
+	case !failed(c.Verdict):
+		return gate.NoVerdict
+	case c.showsForbiddenEffect():
+		return gate.AccessAllowed
+	case c.Deviation == nil:
+		return gate.OtherChange
+	case c.wasForbidden():
+		return gate.AccessRefused
+	}
+
+	switch c.Deviation.Kind {
+	case MissingEntry, WrongContent, MissingProperty, MissingMessage:
+		return gate.WrongData
+	case Refused, MissingRoute:
+		return gate.NewError
+	case Accepted:
+		if c.Area == authArea {
+			return gate.AccessAllowed
+		}
+	}
+	return gate.OtherChange
+}
+
+func (c CheckResult) showsForbiddenEffect() bool {
+	return c.Requirement == forbiddenEffect && c.Verdict == Fail
+}
+
+var faults = map[DeviationKind]gate.Fault{
+	WrongContent: gate.WrongContent, MissingEntry: gate.MissingEntry, MissingMessage: gate.MissingMessage, Accepted: gate.WronglyAccepted,
+}
+
+// forGate returns the facts by which the gate finds the changed answer that has made a check fail.
+func (c CheckResult) forGate() gate.Result {
+	r := gate.Result{Check: c.ID, Reason: c.Reason, Impact: c.impact(), IsAboutAccess: c.Area == authArea, ShowsForbiddenEffect: c.showsForbiddenEffect()}
+	if c.Deviation != nil {
+		r.Fault = faults[c.Deviation.Kind]
+		r.AfterWrite = c.Deviation.AfterWrite
+	}
+
+	for _, e := range c.Evidence {
+		var x exchange
+		_ = json.Unmarshal(e.Data, &x) // any other event is for no route
+		r.Evidence = append(r.Evidence, gate.Exchange{IsFor: x.isFor, Status: x.Status, Body: x.Body})
+	}
+	return r
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
@@ -62,7 +63,7 @@ func (c *console) changes() {
 }
 
 func (c *console) harmless(entries []entry) {
-	c.line("%s:", impactTitles[noImpact])
+	c.line("%s:", impactTitles[gate.NoImpact])
 	for i, e := range entries {
 		if i == mostProblems && !c.Verbose {
 			c.line("    and %d more, which --verbose and %s list", len(entries)-i, HTMLFile)
@@ -92,7 +93,7 @@ func (c *console) entry(e entry) {
 		c.explainEntry(e)
 		return
 	}
-	if e.impact == noImpact {
+	if e.Impact == gate.NoImpact {
 		return
 	}
 

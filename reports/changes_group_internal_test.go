@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 )
 
 // changed returns a difference of the ordinary case of a request, which a read shows. A path in brackets is an entry.
@@ -169,7 +171,7 @@ func TestEachDifferenceIsInOneEntryAndFailsUntilItIsCleared(t *testing.T) {
 
 		for len(all) > 0 {
 			run := Assemble(gateLog(all...))
-			var listed []*checkDifference
+			var listed []*gate.Member
 			for _, e := range run.changes() {
 				listed = append(listed, e.Differences...)
 			}
@@ -229,10 +231,10 @@ func TestTheRepetitionsDecideOnANewName(t *testing.T) {
 }
 
 func TestOnlyAnOpenAPIIsAChangeOfAccess(t *testing.T) {
-	for obstacle, expected := range map[Obstacle]impact{ObstacleOpenAPI: accessAllowed, "": otherChange} {
+	for obstacle, expected := range map[Obstacle]gate.Impact{ObstacleOpenAPI: gate.AccessAllowed, "": gate.OtherChange} {
 		log := gateLog()
 		log.Results[0] = Result{Check: "cases", Verdict: Inapplicable, Code: "setting", Obstacle: obstacle}
-		NewWithT(t).Expect(Assemble(log).changes()[0].impact).To(Equal(expected))
+		NewWithT(t).Expect(Assemble(log).changes()[0].Impact).To(Equal(expected))
 	}
 }
 

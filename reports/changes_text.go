@@ -10,25 +10,13 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
-var differenceWords = map[DifferenceKind]string{
-	NewProperty: "new property", NewWording: "new wording", TowardsNacos: "closer to Nacos", FailureGone: "fixed", NewRoute: "new route",
-}
-
-func (d Difference) word() string {
-	switch {
-	case d.Fails:
-		return "changed"
-	case d.Accepted != "":
-		return "accepted change"
-	}
-	return differenceWords[d.Kind]
-}
-
-// subject names the changed part of the answer.
-func (a AnswerChange) subject() string {
+// subjectOf names the changed part of the answer.
+func subjectOf(a AnswerChange) string {
 	switch a.Part {
 	case PartEntries:
 		return "number of " + a.Path
@@ -47,12 +35,12 @@ type part struct {
 // partsOf divides the entries that change the exit code by their impact, and returns the other entries too.
 func partsOf(entries []entry) (parts []part, harmless []entry) {
 	for i, e := range entries {
-		if e.impact == noImpact {
+		if e.Impact == gate.NoImpact {
 			return parts, entries[i:]
 		}
 
-		if i == 0 || entries[i-1].impact != e.impact {
-			parts = append(parts, part{Title: impactTitles[e.impact]})
+		if i == 0 || entries[i-1].Impact != e.Impact {
+			parts = append(parts, part{Title: impactTitles[e.Impact]})
 		}
 		last := &parts[len(parts)-1]
 		last.Entries = append(last.Entries, e)
@@ -74,7 +62,7 @@ func (r *Run) countChanges() string {
 	for _, e := range r.changes() {
 		if e.Fails() {
 			failing++
-		} else if e.impact == noImpact {
+		} else if e.Impact == gate.NoImpact {
 			others++
 		}
 	}
@@ -92,22 +80,22 @@ func (r *Run) countChanges() string {
 
 // Routes returns the routes of the cases, the most frequent first.
 func (e entry) Routes() []string {
-	return valuesOf(e.Differences, func(d *checkDifference) string { return d.Route })
+	return lists.ByFrequency(e.Differences, func(d *gate.Member) string { return d.Route })
 }
 
 // Causes returns the names that the differences have in an expectations file.
 func (e entry) Causes() []string {
-	return valuesOf(e.Differences, func(d *checkDifference) string { return d.Cause })
+	return lists.ByFrequency(e.Differences, func(d *gate.Member) string { return d.Cause })
 }
 
 // checkIDs returns all checks of the entry.
 func (e entry) checkIDs() []string {
-	return append(valuesOf(e.Differences, func(d *checkDifference) string { return d.check }), idsOf(e.Checks)...)
+	return append(lists.ByFrequency(e.Differences, func(d *gate.Member) string { return d.Check }), idsOf(e.Checks)...)
 }
 
 // Extent says how much the entry concerns: "31 cases of 2 routes, and 3 checks".
 func (e entry) Extent() string {
-	cases := valuesOf(e.Differences, func(d *checkDifference) string { return d.Case })
+	cases := lists.ByFrequency(e.Differences, func(d *gate.Member) string { return d.Case })
 	switch {
 	case len(cases) == 0:
 		return Problem{Checks: e.Checks}.extent() + e.Checks[0].codeSuffix()
@@ -134,7 +122,7 @@ func (e entry) selection() string {
 	if len(e.Differences) == 0 {
 		return e.Checks[0].Select
 	}
-	return "--select " + e.Differences[0].check
+	return "--select " + e.Differences[0].Check
 }
 
 // Again returns the command that repeats the example.
@@ -186,7 +174,7 @@ func (e entry) Case() string {
 // UnusualCase returns a short name of the example without its route, and "" for the ordinary request.
 func (e entry) UnusualCase() string {
 	const longest = 40
-	if e.answer().IsOrdinary {
+	if e.Answer().IsOrdinary {
 		return ""
 	}
 
@@ -233,7 +221,7 @@ func (m marked) String() string { return m.Start + m.Changed + m.End }
 
 // Diff returns the values of the example, each within a width. It is nil if the example has no answers.
 func (e entry) Diff(width int) *diff {
-	a := e.answer()
+	a := e.Answer()
 	if a.Part == "" {
 		return nil
 	}
@@ -245,7 +233,7 @@ func (e entry) Diff(width int) *diff {
 		return []rune(cmp.Or(s.Value, "absent"))
 	}
 	before, after := text(a.Before), text(a.After)
-	return &diff{Subject: a.subject(), Before: markDifference(before, after, width), After: markDifference(after, before, width)}
+	return &diff{Subject: subjectOf(a), Before: markDifference(before, after, width), After: markDifference(after, before, width)}
 }
 
 // markDifference finds the words in which a text differs from another. It shortens the equal parts first.
@@ -293,22 +281,16 @@ func lastOf(text string, most int) string {
 const scriptVariables = "Set NACOS to the URL of a test server, such as http://127.0.0.1:8848/nacos. " +
 	"If needed, set TOKEN to the token of an administrator, and CONSOLE to the URL of the console of Nacos 3."
 
-// needsGRPC reports whether the script of the difference lacks a request.
-func (d Difference) needsGRPC() bool {
-	isComment := func(line string) bool { return strings.HasPrefix(line, "#") }
-	return slices.ContainsFunc(d.Setup, isComment) || slices.ContainsFunc(d.Requests, isComment)
-}
-
 // Script returns the lines of a shell script that repeats a case with its set-up, or none.
 func (e entry) Script() []string {
-	at := slices.IndexFunc(e.Differences, func(d *checkDifference) bool { return d.HasSetup })
+	at := slices.IndexFunc(e.Differences, func(d *gate.Member) bool { return d.HasSetup })
 	if at < 0 {
 		return nil
 	}
 
 	d := e.Differences[at]
 	lines := []string{"# " + scriptVariables}
-	if d.needsGRPC() {
+	if d.NeedsGRPC() {
 		lines = append(lines, "# curl cannot take the steps in comments, so the answers can differ. nacos-tck takes all of them.")
 	}
 	if len(d.Setup) > 0 {
@@ -321,3 +303,27 @@ func (e entry) Script() []string {
 	}
 	return lines
 }
+
+// Also returns what an entry has besides its title. It counts the sentences beyond a number.
+func (e entry) Also(most int) []string {
+	sentences := e.Sentences()
+	if len(sentences) > most+1 {
+		sentences = append(sentences[:most], fmt.Sprintf("%d more, which %s lists", len(sentences)-most, HTMLFile))
+	}
+
+	if ids := e.explainedChecks(); len(ids) > 0 {
+		sentences = append(sentences, "This probably makes "+number(len(ids), "check")+" fail: "+plaintext.SomeOf(ids, gate.MostInTitle))
+	}
+	return sentences
+}
+
+// explainedChecks returns the ids of the failed checks that belong to an entry for changed answers.
+func (e entry) explainedChecks() []string {
+	if len(e.Differences) == 0 {
+		return nil
+	}
+	return idsOf(e.Checks)
+}
+
+// mostAlso is the argument of Also for a short report.
+const mostAlso = 4

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
@@ -13,15 +15,15 @@ const beforeVarying = "If the value varies between two starts of one build, allo
 
 // Varying returns the line of an expectations file that marks the changed properties of the entry as varying, or "".
 func (e entry) Varying() string {
-	candidates := slices.DeleteFunc(slices.Clone(e.Differences), func(d *checkDifference) bool { return !d.Fails || !d.answer().MayVary })
+	candidates := slices.DeleteFunc(slices.Clone(e.Differences), func(d *gate.Member) bool { return !d.Fails || d.Answer == nil || !d.Answer.MayVary })
 	if len(candidates) == 0 {
 		return ""
 	}
 
 	var items []string
-	for _, property := range valuesOf(candidates, func(d *checkDifference) string { return d.Answer.Property }) {
-		own := slices.DeleteFunc(slices.Clone(candidates), func(d *checkDifference) bool { return d.Answer.Property != property })
-		operations := valuesOf(own, func(d *checkDifference) string { return d.Answer.Operation })
+	for _, property := range lists.ByFrequency(candidates, func(d *gate.Member) string { return d.Answer.Property }) {
+		own := slices.DeleteFunc(slices.Clone(candidates), func(d *gate.Member) bool { return d.Answer.Property != property })
+		operations := lists.ByFrequency(own, func(d *gate.Member) string { return d.Answer.Operation })
 		items = append(items, fmt.Sprintf(`{property: %q, operations: [%s], reason: ""}`, property, strings.Join(operations, ", ")))
 	}
 	return plaintext.Line("varying: [" + strings.Join(items, ", ") + "]")

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 )
 
 // ClientResult says what an official client can do on the server.
@@ -145,7 +147,7 @@ func (r *Run) taskResult(task string, checks []CheckResult) TaskResult {
 		return slices.Index([]TaskState{TaskBroken, TaskNotTested, TaskWorks}, c.taskState())
 	}
 	worst := slices.MinFunc(checks, func(a, b CheckResult) int {
-		return cmp.Or(cmp.Compare(rank(a), rank(b)), falseFirst(a.Expectation.Status == Expected, b.Expectation.Status == Expected))
+		return cmp.Or(cmp.Compare(rank(a), rank(b)), lists.FalseFirst(a.Expectation.Status == Expected, b.Expectation.Status == Expected))
 	})
 
 	result := TaskResult{Task: task, State: worst.taskState(), Check: worst.ID}

@@ -142,7 +142,7 @@ func relevant(value json.RawMessage, reason string) (text string, rank int) {
 		return string(value), other
 	case trimmed[0] == '{':
 		for key, member := range members(trimmed) {
-			add(fmt.Sprintf("%q:", key), member, mentions(reason, key))
+			add(fmt.Sprintf("%q:", key), member, plaintext.Mentions(reason, key))
 		}
 	case trimmed[0] == '[' && json.Unmarshal(trimmed, &elements) == nil:
 		open = "["
@@ -150,7 +150,7 @@ func relevant(value json.RawMessage, reason string) (text string, rank int) {
 		for _, element := range elements {
 			add("", element, false)
 		}
-	case mentions(reason, strings.Trim(string(trimmed), `"`)):
+	case plaintext.Mentions(reason, strings.Trim(string(trimmed), `"`)):
 		return string(trimmed), namedValue
 	default:
 		return string(trimmed), other
@@ -164,11 +164,6 @@ func relevant(value json.RawMessage, reason string) (text string, rank int) {
 		texts[i] = p.text
 	}
 	return open + strings.Join(texts, ",") + closing, min(parts[0].rank, nested)
-}
-
-// mentions reports whether a text contains a key or a value. Short ones do not count, because they are in most texts.
-func mentions(text, name string) bool {
-	return len(name) > 3 && strings.Contains(strings.ToLower(text), strings.ToLower(name))
 }
 
 // members yields the members of a JSON object in order.

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 )
 
 // Status compares a verdict with what was expected of the server.
@@ -65,7 +67,7 @@ func standingIfNew(c CheckResult, expectations []Expectation) Standing {
 
 // standingOf reads the expectations of a check in their order, until they excuse all its symptoms or demand another verdict.
 func standingOf(c CheckResult, expectations []Expectation) Standing {
-	covering := filter(expectations, func(e Expectation) bool { return e.Covers(c.ID) })
+	covering := lists.Filter(expectations, func(e Expectation) bool { return e.Covers(c.ID) })
 	if at := slices.IndexFunc(covering, func(e Expectation) bool { return e.explainsDoubt(c) }); at >= 0 {
 		return Standing{Status: Expected, Excuse: ExcuseKnownOutcome, Reason: covering[at].Reason, Link: covering[at].Link}
 	}
@@ -155,7 +157,7 @@ func matches(pattern, id string) bool {
 // It returns none if there are no such checks.
 func (r *Run) NewChecks() []Statement {
 	const mostDetails = 10
-	checks := filter(r.Checks, func(c CheckResult) bool {
+	checks := lists.Filter(r.Checks, func(c CheckResult) bool {
 		return c.Expectation.Excuse == ExcuseNewCheck && c.Verdict != Pass && c.Verdict != Unsupported
 	})
 
@@ -167,7 +169,7 @@ func (r *Run) NewChecks() []Statement {
 		return nil
 	}
 
-	failures := len(filter(checks, func(c CheckResult) bool { return failed(c.Verdict) }))
+	failures := len(lists.Filter(checks, func(c CheckResult) bool { return failed(c.Verdict) }))
 	text := newerSentence(failures, "fails", "fail") + newerSentence(len(details)-failures, "is inconclusive", "are inconclusive") +
 		"New checks change the exit code only after you renew the file with --write-expectations. " +
 		`If you wrote the file yourself and it has no key catalogue, add the line "format: 3".`

@@ -10,6 +10,7 @@ import (
 
 	"github.com/jstemmer/go-junit-report/v2/junit"
 
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
@@ -61,7 +62,7 @@ func WriteJUnit(w io.Writer, run *Run) error {
 // changesByCheck returns the lines of the failing entries that each check shows.
 func changesByCheck(run *Run) map[string]string {
 	texts := map[string]string{}
-	for _, e := range filter(run.changes(), entry.Fails) {
+	for _, e := range lists.Filter(run.changes(), entry.Fails) {
 		text := fmt.Sprintf("change %d: %s\n", e.Number, plaintext.Line(e.Title))
 		for _, sentence := range e.Also(mostAlso) {
 			text += "and: " + plaintext.Line(sentence) + "\n"

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 )
 
 // Problem is a group of checks with unexpected results: the failures of one requirement, or checks that probably have one cause.
@@ -89,28 +91,18 @@ func (r *Run) Problems() []Problem {
 	importance := r.importance()
 	for i, p := range problems {
 		slices.SortStableFunc(p.Checks, func(a, b CheckResult) int {
-			return cmp.Or(falseFirst(a.Blocked, b.Blocked), cmp.Compare(importance(a), importance(b)), falseFirst(!a.isOfClient(), !b.isOfClient()))
+			return cmp.Or(lists.FalseFirst(a.Blocked, b.Blocked), cmp.Compare(importance(a), importance(b)), lists.FalseFirst(!a.isOfClient(), !b.isOfClient()))
 		})
 		problems[i].Title = p.title()
 	}
 	slices.SortStableFunc(problems, func(a, b Problem) int {
 		return cmp.Or(
-			falseFirst(!failed(a.Checks[0].Verdict), !failed(b.Checks[0].Verdict)),
+			lists.FalseFirst(!failed(a.Checks[0].Verdict), !failed(b.Checks[0].Verdict)),
 			compareHarm(b, a),
 			cmp.Compare(len(b.Checks), len(a.Checks)),
 			cmp.Compare(importance(a.Checks[0]), importance(b.Checks[0])))
 	})
 	return problems
-}
-
-func falseFirst(a, b bool) int {
-	switch {
-	case a == b:
-		return 0
-	case b:
-		return -1
-	}
-	return 1
 }
 
 // importance returns a function that ranks checks by the level and tier of their requirements, the most important first.

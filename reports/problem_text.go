@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
 var answerAndAdvice = regexp.MustCompile(`( \(|; ).*`)
@@ -52,7 +54,7 @@ func (p Problem) subject() string {
 	if len(subjects) > mostNamed {
 		subjects = append(subjects[:mostNamed-1], fmt.Sprintf("%d other kinds of requests", len(subjects)-mostNamed+1))
 	}
-	return capitalize(joinWithAnd(subjects))
+	return capitalize(plaintext.JoinWithAnd(subjects))
 }
 
 // mostNamed is the number of routes or kinds of requests that a title names.
@@ -63,15 +65,7 @@ func listOr(names []string, things string) string {
 	if len(names) > mostNamed {
 		return fmt.Sprintf("%d %s", len(names), things)
 	}
-	return joinWithAnd(names)
-}
-
-func joinWithAnd(names []string) string {
-	if len(names) < 2 {
-		return strings.Join(names, "")
-	}
-	last := len(names) - 1
-	return strings.Join(names[:last], ", ") + " and " + names[last]
+	return plaintext.JoinWithAnd(names)
 }
 
 func (p Problem) routes() []string { return byFrequency(p.count(Deviation.routes)) }

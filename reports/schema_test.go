@@ -23,8 +23,10 @@ const schemaPath = "../docs/schema/report.schema.json"
 func schema(t *testing.T) string {
 	t.Helper()
 	r := &generator.Reflector{Mapper: named, Anonymous: true, AllowAdditionalProperties: true}
-	if err := r.AddGoComments("github.com/nacos-tck/nacos-tck/reports", "./"); err != nil {
-		t.Fatal(err)
+	for _, folder := range []string{"./", "../internal/gate"} {
+		if err := r.AddGoComments("github.com/nacos-tck/nacos-tck/reports", folder); err != nil {
+			t.Fatal(err)
+		}
 	}
 	s := r.Reflect(&reports.Run{})
 	s.Title = "nacos-tck report"

@@ -5,6 +5,9 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/gate"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
 // Confirmation has what a run has found out by repeating some checks after all others.
@@ -39,12 +42,6 @@ type Suspect struct {
 	Old Frequency `json:"old"`
 }
 
-// Frequency says in how many of some attempts something has shown.
-type Frequency struct {
-	Shown int `json:"shown"`
-	Of    int `json:"of"`
-}
-
 // Decision is what the repetitions of a suspect prove.
 type Decision string
 
@@ -62,15 +59,6 @@ var decisionTexts = map[Decision]string{
 // Clears reports whether a suspect with the decision has no effect on the exit code.
 func (d Decision) Clears() bool { return d == DecisionVaries || d == DecisionNotReproduced }
 
-// Attempts says how the attempts at a case show a difference.
-type Attempts struct {
-	Frequency Frequency `json:"frequency"`
-	// IsRandom is true if the attempts have several new values.
-	IsRandom bool `json:"random,omitempty"`
-	// MayVary is true if the attempts of the baseline may agree only by chance, because other answers of the route vary there.
-	MayVary bool `json:"mayVary,omitempty"`
-}
-
 // FailingEntry is one thing that the list of changes says, and that fails the run. Any of its members proves it.
 // Each difference names its check, and the best example comes first.
 type FailingEntry struct {
@@ -86,28 +74,18 @@ func (r *Run) FailingEntries() (all []FailingEntry) {
 			continue
 		}
 
-		if len(e.claims) == 0 {
+		if len(e.Differences) == 0 {
 			all = append(all, FailingEntry{Checks: e.Checks})
 		}
-		for _, c := range e.claims {
-			for _, part := range c.parts() {
-				all = append(all, failingEntryOf(part))
-			}
+		for _, part := range e.Parts() {
+			all = append(all, FailingEntry{Differences: part})
 		}
 	}
 	return all
 }
 
-func failingEntryOf(differences []*checkDifference) (failing FailingEntry) {
-	for _, d := range differences {
-		d.Check = d.check
-		failing.Differences = append(failing.Differences, d.Difference)
-	}
-	return failing
-}
-
 // ShowsOpenAccess reports whether the check has failed because the server has carried out a forbidden request.
-func (c CheckResult) ShowsOpenAccess() bool { return c.impact() == accessAllowed }
+func (c CheckResult) ShowsOpenAccess() bool { return c.impact() == gate.AccessAllowed }
 
 // confirmationOf returns the zero value if a run has repeated nothing.
 func confirmationOf(log *Log) Confirmation {
@@ -226,7 +204,7 @@ func (c Confirmation) statements() (all []Statement) {
 		builds = "on both builds"
 	}
 	note.Text = fmt.Sprintf("%s ran again for %s, %s. Results: %s.",
-		number(len(c.Suspects), "suspected change"), Duration(c.Lasted), builds, joinWithAnd(parts))
+		number(len(c.Suspects), "suspected change"), Duration(c.Lasted), builds, plaintext.JoinWithAnd(parts))
 	return slices.Concat(all, c.rareSuspects(), []Statement{note})
 }
 

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
 // TopicUpgrade is the topic of the statement that sums up an upgrade.
@@ -60,7 +62,7 @@ func (r *Run) title(show func(string) string) string {
 
 	title += " from " + show(u.From)
 	if len(u.Via) > 0 {
-		title += " via " + show(joinWithAnd(u.Via))
+		title += " via " + show(plaintext.JoinWithAnd(u.Via))
 	}
 	if u.To != "" {
 		title += " to " + show(u.To)

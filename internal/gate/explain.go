@@ -1,15 +1,17 @@
-package reports
+package gate
 
 import (
 	"fmt"
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 )
 
 // explain finds the differences that only follow from other differences. Each step leaves the results of the steps before it alone.
-func explain(all []*checkDifference) {
-	for _, ofAnswer := range groupBy(all, (*checkDifference).answerID) {
+func explain(all []*Member) {
+	for _, ofAnswer := range lists.GroupBy(all, (*Member).answerID) {
 		explainWithinAnswer(ofAnswer)
 	}
 
@@ -21,12 +23,12 @@ func explain(all []*checkDifference) {
 }
 
 // unexplained returns the changed answers that follow no other difference so far.
-func unexplained(all []*checkDifference) []*checkDifference {
-	return filter(all, func(d *checkDifference) bool { return d.leader == nil && d.Answer != nil && !d.Answer.IsBlocked })
+func unexplained(all []*Member) []*Member {
+	return lists.Filter(all, func(d *Member) bool { return d.leader == nil && d.Answer != nil && !d.Answer.IsBlocked })
 }
 
 // root returns the difference that explains a difference in the end. That can be the difference itself.
-func (d *checkDifference) root() *checkDifference {
+func (d *Member) root() *Member {
 	for d.leader != nil {
 		d = d.leader
 	}
@@ -37,7 +39,7 @@ func (d Difference) answerID() [4]string {
 	return [4]string{d.Case, d.answer().Route, d.Before, d.After}
 }
 
-func explainWithinAnswer(all []*checkDifference) {
+func explainWithinAnswer(all []*Member) {
 	for _, d := range all {
 		for _, other := range all {
 			if d.leader == nil && other.root() != d && other.explainsInAnswer(d.Difference) {
@@ -81,7 +83,7 @@ func (d Difference) sightingAt(route string) sighting {
 }
 
 // explainByWrites gives each write with a wrong effect the cases that have needed that write for their data, and show the same fault.
-func explainByWrites(all []*checkDifference) {
+func explainByWrites(all []*Member) {
 	broken := brokenWrites(all)
 
 	for _, d := range all {
@@ -101,14 +103,14 @@ func explainByWrites(all []*checkDifference) {
 
 // brokenWrites returns the changed effects of ordinary writes that no single read explains: the read works in its own ordinary case,
 // or two reads agree on other items.
-func brokenWrites(all []*checkDifference) map[sighting]*checkDifference {
-	ordinary := filter(all, func(d *checkDifference) bool { return d.Answer.IsOrdinary })
+func brokenWrites(all []*Member) map[sighting]*Member {
+	ordinary := lists.Filter(all, func(d *Member) bool { return d.Answer.IsOrdinary })
 	reads := directChanges(ordinary)
-	effects := filter(ordinary, (*checkDifference).isOfWrittenData)
+	effects := lists.Filter(ordinary, (*Member).isOfWrittenData)
 
-	broken := map[sighting]*checkDifference{}
-	for _, alike := range groupBy(effects, func(d *checkDifference) sighting { return d.sightingAt(d.request()) }) {
-		routes := valuesOf(alike, func(d *checkDifference) string { return d.Answer.Route })
+	broken := map[sighting]*Member{}
+	for _, alike := range lists.GroupBy(effects, func(d *Member) sighting { return d.sightingAt(d.request()) }) {
+		routes := lists.ByFrequency(alike, func(d *Member) string { return d.Answer.Route })
 		for _, d := range alike {
 			if len(reads[d.sightingAt(d.Answer.Route)]) == 0 || (len(routes) > 1 && d.Answer.isOfItems()) {
 				broken[d.sightingAt(d.request())] = d
@@ -124,8 +126,8 @@ func (d Difference) isOfWrittenData() bool {
 }
 
 // directChanges returns the changes that routes show in their own cases.
-func directChanges(all []*checkDifference) map[sighting][]*checkDifference {
-	direct := map[sighting][]*checkDifference{}
+func directChanges(all []*Member) map[sighting][]*Member {
+	direct := map[sighting][]*Member{}
 	for _, d := range all {
 		if !d.IsEffect && d.Answer.AgedItem == "" {
 			s := d.sightingAt(d.Answer.Route)
@@ -136,13 +138,13 @@ func directChanges(all []*checkDifference) map[sighting][]*checkDifference {
 }
 
 // explainByReads gives a changed read the cases that use it to see their effect. All other changes of written data belong to their writes.
-func explainByReads(all []*checkDifference) {
+func explainByReads(all []*Member) {
 	reads := directChanges(all)
 
-	for _, d := range filter(all, func(d *checkDifference) bool { return d.IsEffect && !d.blamesWrite }) {
+	for _, d := range lists.Filter(all, func(d *Member) bool { return d.IsEffect && !d.blamesWrite }) {
 		// A read that is only wrong for some parameter explains no case without that parameter.
 		alike := reads[d.sightingAt(d.Answer.Route)]
-		at := slices.IndexFunc(alike, func(read *checkDifference) bool {
+		at := slices.IndexFunc(alike, func(read *Member) bool {
 			return !d.isOfWrittenData() || read.Answer.IsOrdinary || haveCommon(read.Answer.Inputs, d.Answer.Inputs)
 		})
 
@@ -155,9 +157,9 @@ func explainByReads(all []*checkDifference) {
 }
 
 // explainByFreshData finds the changes of old data that the same operation shows for fresh data too.
-func explainByFreshData(all []*checkDifference) {
-	for _, alike := range groupBy(all, func(d *checkDifference) sighting { return d.sightingAt(d.Answer.Operation) }) {
-		fresh := slices.IndexFunc(alike, func(d *checkDifference) bool { return d.Answer.AgedItem == "" })
+func explainByFreshData(all []*Member) {
+	for _, alike := range lists.GroupBy(all, func(d *Member) sighting { return d.sightingAt(d.Answer.Operation) }) {
+		fresh := slices.IndexFunc(alike, func(d *Member) bool { return d.Answer.AgedItem == "" })
 		for _, d := range alike {
 			if fresh >= 0 && d.Answer.AgedItem != "" {
 				d.leader = alike[fresh]
@@ -167,9 +169,9 @@ func explainByFreshData(all []*checkDifference) {
 }
 
 // explainErrorCounts gives a new server error of a route the count of that status, because the set-up of other cases meets the error too.
-func explainErrorCounts(all []*checkDifference) {
-	for _, counted := range filter(all, func(d *checkDifference) bool { return d.Count > 0 }) {
-		at := slices.IndexFunc(all, func(d *checkDifference) bool {
+func explainErrorCounts(all []*Member) {
+	for _, counted := range lists.Filter(all, func(d *Member) bool { return d.Count > 0 }) {
+		at := slices.IndexFunc(all, func(d *Member) bool {
 			a := d.answer()
 			hasStatus := a.Part == PartStatus && counted.Value == fmt.Sprint("status ", a.After.Status)
 			return hasStatus && a.Route == counted.Route && d.word() == counted.word()
@@ -182,22 +184,4 @@ func explainErrorCounts(all []*checkDifference) {
 
 func haveCommon(a, b []string) bool {
 	return slices.ContainsFunc(a, func(name string) bool { return slices.Contains(b, name) })
-}
-
-func filter[T any](all []T, isWanted func(T) bool) []T {
-	return slices.DeleteFunc(slices.Clone(all), func(item T) bool { return !isWanted(item) })
-}
-
-// groupBy keeps the order in which the keys and the items come.
-func groupBy[T any, K comparable](all []T, keyOf func(T) K) (groups [][]T) {
-	index := map[K]int{}
-	for _, item := range all {
-		key := keyOf(item)
-		if _, isKnown := index[key]; !isKnown {
-			index[key] = len(groups)
-			groups = append(groups, nil)
-		}
-		groups[index[key]] = append(groups[index[key]], item)
-	}
-	return groups
 }

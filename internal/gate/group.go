@@ -1,15 +1,18 @@
-package reports
+package gate
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 )
 
 // trait is what the differences of an entry have in common. Most of its fields are empty.
 type trait struct {
 	word string
-	// access is the title of the impact of a changed permission.
+	// access says whether a request is now allowed or forbidden.
 	access string
 	// newError and oldError are the gist of an error that has appeared or gone.
 	newError, oldError         string
@@ -22,48 +25,39 @@ type trait struct {
 }
 
 // groupDifferences returns an entry for each probable cause of the differences.
-func groupDifferences(checks []CheckResult) (entries []entry) {
-	all := differencesOf(checks)
+func groupDifferences(differences []Difference) (entries []Entry) {
+	var all []*Member
+	for _, d := range differences {
+		all = append(all, &Member{Difference: d})
+	}
 	explain(all)
 
-	entryOf := map[*checkDifference]int{}
-	for i, leaders := range groupLeaders(filter(all, func(d *checkDifference) bool { return d.leader == nil })) {
+	entryOf := map[*Member]int{}
+	for i, leaders := range groupLeaders(lists.Filter(all, func(d *Member) bool { return d.leader == nil })) {
 		entries = append(entries, newEntry(leaders))
 		for _, d := range leaders {
 			entryOf[d] = i
 		}
 	}
 
-	for _, d := range filter(all, func(d *checkDifference) bool { return d.leader != nil }) {
+	for _, d := range lists.Filter(all, func(d *Member) bool { return d.leader != nil }) {
 		e := &entries[entryOf[d.root()]]
 		e.Differences = append(e.Differences, d)
 	}
 	return entries
 }
 
-func differencesOf(checks []CheckResult) (all []*checkDifference) {
-	for _, c := range checks {
-		if c.Baseline == nil {
-			continue
-		}
-		for _, d := range c.Baseline.Differences {
-			all = append(all, &checkDifference{Difference: d, check: c.ID})
-		}
-	}
-	return all
-}
-
-func newEntry(leaders []*checkDifference) entry {
+func newEntry(leaders []*Member) Entry {
 	slices.SortStableFunc(leaders, bestExampleFirst)
 	first := leaders[0]
 
 	// Cases without their data say nothing new, if the entry has the failing step itself.
-	claims := claimsOf(filter(leaders, func(d *checkDifference) bool { return d.answer().IsBlocked == first.answer().IsBlocked }))
-	return entry{Title: claims[0].String(), Word: first.word(), impact: first.impact(), Differences: leaders, claims: claims}
+	claims := claimsOf(lists.Filter(leaders, func(d *Member) bool { return d.answer().IsBlocked == first.answer().IsBlocked }))
+	return Entry{Title: claims[0].String(), Word: first.word(), Impact: first.impact(), Differences: leaders, claims: claims}
 }
 
 // groupLeaders groups the differences that no other difference explains: first by their traits, and then by where they show.
-func groupLeaders(leaders []*checkDifference) [][]*checkDifference {
+func groupLeaders(leaders []*Member) [][]*Member {
 	// A new check of the server also replaces other errors, and those cases belong to its entry. Likewise, other errors replace a lost check.
 	isNewError := map[string]bool{}
 	isLostError := map[[2]string]bool{}
@@ -88,15 +82,15 @@ func groupLeaders(leaders []*checkDifference) [][]*checkDifference {
 
 // trait returns what other differences with the same cause in the server would have too. The branches go from the most telling fact
 // to the least.
-func (d *checkDifference) trait(isNewError map[string]bool, isLostError map[[2]string]bool) trait {
+func (d *Member) trait(isNewError map[string]bool, isLostError map[[2]string]bool) trait {
 	a := d.answer()
 	gist := a.After.gist()
 
 	switch impact := d.impact(); {
 	case d.Answer == nil:
 		return trait{cause: d.phraseWithoutAnswers().verb}
-	case (impact == accessRefused && a.IsOfCaller) || (impact == accessAllowed && (a.IsOfCaller || a.IsProtected)):
-		return trait{access: impactTitles[impact], operation: a.Operation}
+	case (impact == AccessRefused && a.IsOfCaller) || (impact == AccessAllowed && (a.IsOfCaller || a.IsProtected)):
+		return trait{access: fmt.Sprint(impact), operation: a.Operation}
 	case d.blamesWrite && a.isOfItems():
 		return trait{write: d.operation(), isAsNacos: a.IsAsNacos}
 	case a.isAboutData() && (a.Part == PartStatus || a.Part == PartEntries || a.Part == PartOrder || a.isOfWholeBody()):
@@ -120,10 +114,10 @@ func (a AnswerChange) newStatus() string { return a.Operation + " " + a.After.Va
 type groups struct {
 	index   map[trait]int
 	traits  []trait
-	members [][]*checkDifference
+	members [][]*Member
 }
 
-func (g *groups) add(t trait, differences ...*checkDifference) {
+func (g *groups) add(t trait, differences ...*Member) {
 	if g.index == nil {
 		g.index = map[trait]int{}
 	}
@@ -136,7 +130,7 @@ func (g *groups) add(t trait, differences ...*checkDifference) {
 }
 
 // merged joins the groups that get the same wider trait.
-func (g *groups) merged(widen func(trait, []*checkDifference) trait) *groups {
+func (g *groups) merged(widen func(trait, []*Member) trait) *groups {
 	var wider groups
 	for i, t := range g.traits {
 		shared := widen(t, g.members[i])
@@ -147,9 +141,10 @@ func (g *groups) merged(widen func(trait, []*checkDifference) trait) *groups {
 }
 
 // byAccess joins the operations that are now open or closed, if they are too many for mistakes in single handlers.
-func (g *groups) byAccess(t trait, _ []*checkDifference) trait {
+func (g *groups) byAccess(t trait, _ []*Member) trait {
+	const mostHandlers = 3
 	alike := slices.DeleteFunc(slices.Clone(g.traits), func(other trait) bool { return other.access != t.access })
-	if t.access != "" && len(alike) > mostNamed {
+	if t.access != "" && len(alike) > mostHandlers {
 		t.operation = ""
 	}
 	return t
@@ -157,7 +152,7 @@ func (g *groups) byAccess(t trait, _ []*checkDifference) trait {
 
 // byAgedItem joins what the reads of an item show, if fresh data does not show it. A change of several items goes to the item with the
 // most changes.
-func (g *groups) byAgedItem(t trait, all []*checkDifference) trait {
+func (g *groups) byAgedItem(t trait, all []*Member) trait {
 	if showsInFreshData(all) {
 		return t
 	}
@@ -172,51 +167,51 @@ func (g *groups) byAgedItem(t trait, all []*checkDifference) trait {
 	return t
 }
 
-func showsInFreshData(all []*checkDifference) bool {
-	return slices.ContainsFunc(all, func(d *checkDifference) bool { return d.answer().AgedItem == "" })
+func showsInFreshData(all []*Member) bool {
+	return slices.ContainsFunc(all, func(d *Member) bool { return d.answer().AgedItem == "" })
 }
 
-func agedItemsOf(all []*checkDifference) []string {
-	return valuesOf(all, func(d *checkDifference) string { return d.answer().AgedItem })
+func agedItemsOf(all []*Member) []string {
+	return lists.ByFrequency(all, func(d *Member) string { return d.answer().AgedItem })
 }
 
 // byWrite joins the changes that show only in the effect of one write.
-func byWrite(t trait, all []*checkDifference) trait {
+func byWrite(t trait, all []*Member) trait {
 	write := all[0].operation()
-	if slices.ContainsFunc(all, func(d *checkDifference) bool { return !d.blamesWrite || d.operation() != write }) {
+	if slices.ContainsFunc(all, func(d *Member) bool { return !d.blamesWrite || d.operation() != write }) {
 		return t
 	}
 	return trait{write: write, isAsNacos: t.isAsNacos}
 }
 
 // byRoutes joins the properties that exactly the same routes have lost or gained. Not every answer of a route has every property.
-func byRoutes(t trait, all []*checkDifference) trait {
-	isOther := func(d *checkDifference) bool {
+func byRoutes(t trait, all []*Member) trait {
+	isOther := func(d *Member) bool {
 		return d.answer().form() != removedProperty && d.answer().form() != addedProperty
 	}
 	if t.agedItem != "" || slices.ContainsFunc(all, isOther) {
 		return t
 	}
-	return trait{routes: setOf(all, (*checkDifference).subject)}
+	return trait{routes: setOf(all, (*Member).subject)}
 }
 
 // byAnswers joins the changes that appear in exactly the same answers. A change in only some of those answers has another cause.
-func byAnswers(t trait, all []*checkDifference) trait {
+func byAnswers(t trait, all []*Member) trait {
 	if all[0].Answer == nil || t.agedItem != "" {
 		return t
 	}
-	return trait{answers: setOf(all, func(d *checkDifference) string { return d.Case + " " + d.subject() })}
+	return trait{answers: setOf(all, func(d *Member) string { return d.Case + " " + d.subject() })}
 }
 
 // byInputs joins the changes of data that show only if the same parameters have other values than the ordinary ones.
-func byInputs(t trait, all []*checkDifference) trait {
+func byInputs(t trait, all []*Member) trait {
 	if inputs := commonInputs(all); len(inputs) > 0 && all[0].answer().isAboutData() {
 		return trait{inputs: strings.Join(inputs, "\n")}
 	}
 	return t
 }
 
-func commonInputs(all []*checkDifference) []string {
+func commonInputs(all []*Member) []string {
 	common := slices.Clone(all[0].answer().Inputs)
 	for _, d := range all {
 		common = slices.DeleteFunc(common, func(input string) bool { return !slices.Contains(d.answer().Inputs, input) })
@@ -225,20 +220,20 @@ func commonInputs(all []*checkDifference) []string {
 }
 
 // bestExampleFirst prefers the worst difference, and then the difference that is easiest to repeat and to understand.
-func bestExampleFirst(a, b *checkDifference) int {
+func bestExampleFirst(a, b *Member) int {
 	x, y := a.answer(), b.answer()
 	return cmp.Or(
-		falseFirst(x.IsBlocked, y.IsBlocked),
+		lists.FalseFirst(x.IsBlocked, y.IsBlocked),
 		cmp.Compare(a.impact(), b.impact()),
-		falseFirst(x.AgedItem != "", y.AgedItem != ""),
-		falseFirst(a.isIntermittent(), b.isIntermittent()),
-		falseFirst(!a.HasSetup, !b.HasSetup),
-		falseFirst(a.IsEffect, b.IsEffect),
-		falseFirst(a.needsGRPC(), b.needsGRPC()),
-		falseFirst(x.After.Status == 0, y.After.Status == 0),
-		falseFirst(!x.IsOrdinary, !y.IsOrdinary),
-		falseFirst(x.Part != PartOrder, y.Part != PartOrder), // another order puts other entries on a page
-		falseFirst(!x.isOfItems(), !y.isOfItems()),
+		lists.FalseFirst(x.AgedItem != "", y.AgedItem != ""),
+		lists.FalseFirst(a.isIntermittent(), b.isIntermittent()),
+		lists.FalseFirst(!a.HasSetup, !b.HasSetup),
+		lists.FalseFirst(a.IsEffect, b.IsEffect),
+		lists.FalseFirst(a.NeedsGRPC(), b.NeedsGRPC()),
+		lists.FalseFirst(x.After.Status == 0, y.After.Status == 0),
+		lists.FalseFirst(!x.IsOrdinary, !y.IsOrdinary),
+		lists.FalseFirst(x.Part != PartOrder, y.Part != PartOrder), // another order puts other entries on a page
+		lists.FalseFirst(!x.isOfItems(), !y.isOfItems()),
 		cmp.Compare(len(a.Case), len(b.Case)))
 }
 
@@ -247,16 +242,6 @@ func (d Difference) isIntermittent() bool {
 }
 
 // setOf returns the different values of a part of the differences as one text.
-func setOf(all []*checkDifference, part func(*checkDifference) string) string {
-	return strings.Join(slices.Sorted(slices.Values(inOrder(all, part))), "\n")
-}
-
-// valuesOf returns the different values of a part of the differences, the most frequent first, without the empty value.
-func valuesOf(all []*checkDifference, part func(*checkDifference) string) []string {
-	counts := map[string]int{}
-	for _, d := range all {
-		counts[part(d)]++
-	}
-	delete(counts, "")
-	return byFrequency(counts)
+func setOf(all []*Member, part func(*Member) string) string {
+	return strings.Join(slices.Sorted(slices.Values(lists.Distinct(all, part))), "\n")
 }

@@ -1,4 +1,4 @@
-package reports
+package gate
 
 import (
 	"cmp"
@@ -6,21 +6,22 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
 // claim is one sentence about an entry. It has differences of which each proves a part of that sentence, the best example first.
 // The first claim of an entry is its title. Reports show the other claims too, so that joining them hides nothing.
-type claim []*checkDifference
+type claim []*Member
 
-// mostInTitle is the number of routes, and of properties, that a claim names.
-const mostInTitle = 2
+// MostInTitle is the number of routes, and of properties, that a claim names.
+const MostInTitle = 2
 
 // claimsOf joins the properties that have changed in the same way on the same routes.
-func claimsOf(leaders []*checkDifference) (all []claim) {
-	byProperty := groupBy(leaders, (*checkDifference).phrase)
-	byRoutes := groupBy(byProperty, func(alike []*checkDifference) [2]string {
-		return [2]string{alike[0].phrase().verb, setOf(alike, (*checkDifference).subject)}
+func claimsOf(leaders []*Member) (all []claim) {
+	byProperty := lists.GroupBy(leaders, (*Member).phrase)
+	byRoutes := lists.GroupBy(byProperty, func(alike []*Member) [2]string {
+		return [2]string{alike[0].phrase().verb, setOf(alike, (*Member).subject)}
 	})
 
 	for _, joined := range byRoutes {
@@ -33,7 +34,7 @@ func claimsOf(leaders []*checkDifference) (all []claim) {
 type phrase struct{ verb, object string }
 
 // subject returns the route that has changed.
-func (d *checkDifference) subject() string {
+func (d *Member) subject() string {
 	switch a := d.Answer; {
 	case a == nil:
 		return ""
@@ -43,7 +44,7 @@ func (d *checkDifference) subject() string {
 	return cmp.Or(d.Answer.Route, "The record of "+d.Answer.Operation)
 }
 
-func (d *checkDifference) phrase() phrase {
+func (d *Member) phrase() phrase {
 	a := d.answer()
 
 	switch {
@@ -53,9 +54,9 @@ func (d *checkDifference) phrase() phrase {
 		return phrase{verb: "now gets the data of its set-up"}
 	case a.IsBlocked:
 		return phrase{verb: "answers " + a.After.Value + " in the set-up of other cases"}
-	case d.impact() == accessAllowed:
+	case d.impact() == AccessAllowed:
 		return phrase{verb: "is now allowed"}
-	case d.impact() == accessRefused:
+	case d.impact() == AccessRefused:
 		return phrase{verb: "is now forbidden"}
 	case d.blamesWrite:
 		return a.phraseOfEffect()
@@ -128,13 +129,13 @@ func (a AnswerChange) phraseOfEffect() phrase {
 
 func (c claim) String() string {
 	first := c[0]
-	what := strings.TrimSpace(first.phrase().verb + " " + someOf(c.objects(), mostInTitle))
+	what := strings.TrimSpace(first.phrase().verb + " " + plaintext.SomeOf(c.objects(), MostInTitle))
 	if first.Answer == nil {
 		return what + c.openRoute()
 	}
 
 	routes := c.subjects()
-	condition := claim(filter(c, func(d *checkDifference) bool { return d.subject() == routes[0] })).condition()
+	condition := claim(lists.Filter(c, func(d *Member) bool { return d.subject() == routes[0] })).condition()
 	text := routes[0] + " " + what + condition + c.commonError()
 	if first.blamesWrite {
 		text = "After " + routes[0] + condition + ", " + what
@@ -143,7 +144,7 @@ func (c claim) String() string {
 	if len(routes) > 1 {
 		text += "; also " + routes[1]
 	}
-	if len(routes) > mostInTitle { // only a sample of these routes is repeated, so their number is not confirmed
+	if len(routes) > MostInTitle { // only a sample of these routes is repeated, so their number is not confirmed
 		text += " and other routes"
 	}
 	return text
@@ -151,24 +152,24 @@ func (c claim) String() string {
 
 // openRoute names a route of an API that no longer asks for a login, with a comma before it. It is empty for other claims.
 func (c claim) openRoute() string {
-	at := slices.IndexFunc(c, func(d *checkDifference) bool { return d.IsInapplicable && d.Route != "" })
+	at := slices.IndexFunc(c, func(d *Member) bool { return d.IsInapplicable && d.Route != "" })
 	if at < 0 {
 		return ""
 	}
 	return ", for example at " + c[at].Route
 }
 
-func (c claim) subjects() []string { return inOrder(c, (*checkDifference).subject) }
+func (c claim) subjects() []string { return lists.Distinct(c, (*Member).subject) }
 
 func (c claim) objects() []string {
-	return inOrder(c, func(d *checkDifference) string { return d.phrase().object })
+	return lists.Distinct(c, func(d *Member) string { return d.phrase().object })
 }
 
 // parts divides a claim into what needs a confirmation of its own: each property on each named route, and on all other routes together.
-func (c claim) parts() [][]*checkDifference {
+func (c claim) parts() [][]*Member {
 	routes := c.subjects()
-	return groupBy(c, func(d *checkDifference) string {
-		return fmt.Sprint(min(slices.Index(routes, d.subject()), mostInTitle), " ", d.phrase().object)
+	return lists.GroupBy(c, func(d *Member) string {
+		return fmt.Sprint(min(slices.Index(routes, d.subject()), MostInTitle), " ", d.phrase().object)
 	})
 }
 
@@ -177,7 +178,7 @@ func (c claim) condition() string {
 	const longestName = 50
 	first := c[0]
 	_, name, _ := strings.Cut(first.Case, " ")
-	hasOneCase := !slices.ContainsFunc(c, func(d *checkDifference) bool { return d.Case != first.Case })
+	hasOneCase := !slices.ContainsFunc(c, func(d *Member) bool { return d.Case != first.Case })
 	inputs := c.decisiveInputs()
 
 	switch a := first.Answer; {
@@ -187,7 +188,7 @@ func (c claim) condition() string {
 		return " over time (" + a.AgedItem + ")"
 	case first.IsEffect && !first.blamesWrite:
 		return " after " + first.request()
-	case slices.ContainsFunc(c, func(d *checkDifference) bool { return d.Answer.IsOrdinary }):
+	case slices.ContainsFunc(c, func(d *Member) bool { return d.Answer.IsOrdinary }):
 		return ""
 	case hasOneCase && name != "" && len(name) <= longestName:
 		if situation, isSituation := strings.CutPrefix(name, "("); isSituation {
@@ -204,11 +205,11 @@ func (c claim) condition() string {
 
 // decisiveInputs returns a few parameters of which each case varies at least one, or none.
 func (c claim) decisiveInputs() []string {
-	single := filter(c, func(d *checkDifference) bool { return len(d.Answer.Inputs) == 1 })
-	inputs := inOrder(single, func(d *checkDifference) string { return d.Answer.Inputs[0] })
+	single := lists.Filter(c, func(d *Member) bool { return len(d.Answer.Inputs) == 1 })
+	inputs := lists.Distinct(single, func(d *Member) string { return d.Answer.Inputs[0] })
 
-	isUncovered := func(d *checkDifference) bool { return !haveCommon(inputs, d.Answer.Inputs) }
-	if len(inputs) > mostInTitle || slices.ContainsFunc(c, isUncovered) {
+	isUncovered := func(d *Member) bool { return !haveCommon(inputs, d.Answer.Inputs) }
+	if len(inputs) > MostInTitle || slices.ContainsFunc(c, isUncovered) {
 		return nil
 	}
 	return inputs
@@ -219,59 +220,25 @@ func (c claim) commonError() string {
 	const longest = 50
 	a := c[0].Answer
 	start := " ("
-	gistOf := func(d *checkDifference) string { return d.Answer.After.gist() }
+	gistOf := func(d *Member) string { return d.Answer.After.gist() }
 	if a.After.Class == AnswerSuccess {
 		start = " (before: "
-		gistOf = func(d *checkDifference) string { return d.Answer.Before.gist() }
+		gistOf = func(d *Member) string { return d.Answer.Before.gist() }
 	}
 
-	if a.Part != PartStatus || a.IsOfCaller || gistOf(c[0]) == "" || len(groupBy(c, gistOf)) > 1 {
+	if a.Part != PartStatus || a.IsOfCaller || gistOf(c[0]) == "" || len(lists.GroupBy(c, gistOf)) > 1 {
 		return ""
 	}
 	return start + "`" + plaintext.Cut(gistOf(c[0]), longest) + "`)"
 }
 
-// someOf returns "a and b", or "a, b and 4 more".
-func someOf(names []string, most int) string {
-	if len(names) <= most+1 {
-		return joinWithAnd(names)
-	}
-	return plaintext.List(names, ", ", most)
-}
-
-// inOrder returns the different values of a part of the differences, in the order in which they come.
-func inOrder(all []*checkDifference, part func(*checkDifference) string) (values []string) {
-	for _, alike := range groupBy(all, part) {
-		values = append(values, part(alike[0]))
-	}
-	return values
-}
-
-// Also returns what an entry has besides its title. It counts the sentences beyond a number.
-func (e entry) Also(most int) (sentences []string) {
+// Sentences returns what an entry has besides its title.
+func (e Entry) Sentences() (sentences []string) {
 	for _, c := range e.claims[min(1, len(e.claims)):] {
 		sentences = append(sentences, c.String())
 	}
-	for _, d := range filter(e.Differences, func(d *checkDifference) bool { return d.leader != nil && d.Count > 0 }) {
+	for _, d := range lists.Filter(e.Differences, func(d *Member) bool { return d.leader != nil && d.Count > 0 }) {
 		sentences = append(sentences, d.Cause+": "+d.Detail)
-	}
-	if len(sentences) > most+1 {
-		sentences = append(sentences[:most], fmt.Sprintf("%d more, which %s lists", len(sentences)-most, HTMLFile))
-	}
-
-	if ids := e.explainedChecks(); len(ids) > 0 {
-		sentences = append(sentences, "This probably makes "+number(len(ids), "check")+" fail: "+someOf(ids, mostInTitle))
 	}
 	return sentences
 }
-
-// explainedChecks returns the ids of the failed checks that belong to an entry for changed answers.
-func (e entry) explainedChecks() []string {
-	if len(e.Differences) == 0 {
-		return nil
-	}
-	return idsOf(e.Checks)
-}
-
-// mostAlso is the argument of Also for a short report.
-const mostAlso = 4

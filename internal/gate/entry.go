@@ -1,0 +1,103 @@
+// Package gate has the rules of a run with a baseline that need no server: which differences are accepted, and which of them are one
+// change. The entries of the resulting list decide what a run repeats, and package reports renders them.
+//
+// It lies below reports, because a stored event log has only the differences, and must still give its list.
+package gate
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/internal/lists"
+)
+
+// Entry is one change: all that one edit of the server has probably changed.
+type Entry struct {
+	// Number counts from 1, and is the same in all reports.
+	Number int
+	Title  string
+	// Word is the outcome, or says why the entry has no effect on the verdict.
+	Word   string
+	Impact Impact
+	// Differences begin with the best example. An entry for checks that no changed answer explains has none.
+	Differences []*Member
+	// Results has the ids of the checks that have an unexpected result of their own, besides their differences.
+	Results []string
+
+	// claims have the differences that follow no other difference.
+	claims []claim
+}
+
+// Member is a difference in an entry.
+type Member struct {
+	Difference
+	// leader is the difference that explains this difference, or nil.
+	leader *Member
+	// blamesWrite is true if the write of the case has changed, and not the read that shows the difference.
+	blamesWrite bool
+}
+
+// List returns the changes of a run, the worst first. Each difference must name its check.
+// groupRest gets the ids of the results that no changed answer explains, and groups them as a run without a baseline does.
+func List(differences []Difference, results []Result, groupRest func(ids []string) []Entry) []Entry {
+	entries := groupDifferences(differences)
+	slices.SortStableFunc(entries, worstFirst)
+
+	var rest []string
+	for _, r := range results {
+		if at := slices.IndexFunc(entries, r.failsBecauseOf); at >= 0 {
+			entries[at].Results = append(entries[at].Results, r.Check)
+		} else {
+			rest = append(rest, r.Check)
+		}
+	}
+
+	entries = append(entries, groupRest(rest)...)
+	slices.SortStableFunc(entries, worstFirst)
+	for i := range entries {
+		entries[i].Number = i + 1
+	}
+	return entries
+}
+
+// Parts divides an entry into what needs a confirmation of its own. Any difference of a part proves that part, and the best example
+// comes first. What only follows from another difference is left out, until that difference is cleared or accepted.
+func (e Entry) Parts() (all [][]Difference) {
+	for _, c := range e.claims {
+		for _, members := range c.parts() {
+			var part []Difference
+			for _, d := range members {
+				part = append(part, d.Difference)
+			}
+			all = append(all, part)
+		}
+	}
+	return all
+}
+
+// worstFirst orders entries of one impact too: server errors, then changes of ordinary requests, then the most cases.
+func worstFirst(a, b Entry) int {
+	x, y := a.Answer(), b.Answer()
+	return cmp.Or(
+		cmp.Compare(a.Impact, b.Impact),
+		lists.FalseFirst(x.After.Class != AnswerServerError, y.After.Class != AnswerServerError),
+		lists.FalseFirst(!a.isOrdinary(), !b.isOrdinary()),
+		cmp.Compare(len(b.Differences)+len(b.Results), len(a.Differences)+len(a.Results)),
+		cmp.Compare(a.Title, b.Title))
+}
+
+// Answer returns the zero value if the example has no answers.
+func (e Entry) Answer() AnswerChange {
+	if len(e.Differences) == 0 {
+		return AnswerChange{}
+	}
+	return e.Differences[0].answer()
+}
+
+// isOrdinary reports whether the entry shows without unusual parameters.
+func (e Entry) isOrdinary() bool {
+	return len(e.Results) > 0 || slices.ContainsFunc(e.Differences, func(d *Member) bool { return d.answer().IsOrdinary })
+}
+
+// Fails reports whether the entry fails the run.
+func (e Entry) Fails() bool { return e.Impact < NoVerdict }
