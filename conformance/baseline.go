@@ -193,7 +193,7 @@ func (b *Baseline) record(o Options) *reports.Baseline {
 	return &reports.Baseline{
 		Run: reports.BaselineRun{
 			Target: f.Target, Start: f.Start, Cases: len(f.Cases), ToolVersion: f.Tool.Version, Expectations: o.AcceptedFile, IsNarrowed: isNarrowed,
-			HasFirstRules: f.HasFirstRules(o.Accepted),
+			HasFirstRules: f.HasFirstRules(o.Accepted), WritesExpectations: o.WritesExpectations,
 		},
 		Verdicts: f.Verdicts, Symptoms: f.Symptoms, Accepted: o.Accepted,
 	}

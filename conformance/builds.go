@@ -108,8 +108,19 @@ func (s *side) fail(err error) {
 	}
 }
 
-// run records a round. keep gets the answers, and may be nil.
+// run records a round, and stops a server that the next round cannot use. keep gets the answers, and may be nil.
 func (s *side) run(ctx context.Context, round suspect.Round, keep *Baseline) repetition {
+	r := s.record(ctx, round, keep)
+
+	changesServer := func(t reports.PlannedTimeline) bool { return engine.Class(t.Class).ChangesWholeTarget() }
+	if r.isDisposable && (s.options.OneBuildAtATime || slices.ContainsFunc(r.log.Plan.Timelines, changesServer)) {
+		s.close()
+	}
+	return r
+}
+
+// record is run, but keeps the server.
+func (s *side) record(ctx context.Context, round suspect.Round, keep *Baseline) repetition {
 	s.open(ctx)
 	if s.err != nil {
 		return repetition{}
@@ -119,7 +130,9 @@ func (s *side) run(ctx context.Context, round suspect.Round, keep *Baseline) rep
 	o.Budget = 0
 	o.round = &round
 	o.Select = slices.Sorted(maps.Keys(round.Cases))
-	o.Copies = engine.Copies{Parallel: round.Times, Sequential: round.SequentialTimes}
+	if !round.IsReplay {
+		o.Copies = engine.Copies{Parallel: round.Times, Sequential: round.SequentialTimes}
+	}
 
 	log, plan, err := runPlan(ctx, o)
 	if err != nil {
@@ -133,12 +146,7 @@ func (s *side) run(ctx context.Context, round suspect.Round, keep *Baseline) rep
 		return repetition{}
 	}
 
-	isDisposable := s.source.IsDisposable()
-	changesServer := func(t reports.PlannedTimeline) bool { return engine.Class(t.Class).ChangesWholeTarget() }
-	if isDisposable && (o.OneBuildAtATime || slices.ContainsFunc(log.Plan.Timelines, changesServer)) {
-		s.close()
-	}
-	return repetition{log: log, results: plan.ResultsOfCopies(log), isDisposable: isDisposable}
+	return repetition{log: log, results: plan.ResultsOfCopies(log), isDisposable: s.source.IsDisposable()}
 }
 
 // optionsOfRun returns the options of the main run for the open server of the side.
@@ -162,10 +170,10 @@ func (s *side) noteCleanup(last *reports.Cleanup) {
 	}
 }
 
-// runOnBoth records a round on both builds, side by side if they allow that. The old side may be nil.
-func runOnBoth(ctx context.Context, round suspect.Round, newSide, oldSide *side) (onNew, onOld repetition) {
-	runNew := func() { onNew = newSide.run(ctx, round, nil) }
-	runOld := func() { onOld = oldSide.run(ctx, round, nil) }
+// onBoth makes a repetition on both builds, side by side if they allow that. The old side may be nil.
+func onBoth(ctx context.Context, newSide, oldSide *side, repeat func(*side) repetition) (onNew, onOld repetition) {
+	runNew := func() { onNew = repeat(newSide) }
+	runOld := func() { onOld = repeat(oldSide) }
 
 	switch {
 	case oldSide == nil:

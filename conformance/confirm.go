@@ -16,8 +16,9 @@ import (
 type confirmation struct {
 	options Options
 	// log has the results of the main run. Its end has the outcome.
-	log     *reports.Log
-	outcome *reports.Confirmation
+	log      *reports.Log
+	outcome  *reports.Confirmation
+	suspects *suspect.List
 	// oldSide is nil if the old build cannot be run.
 	newSide, oldSide *side
 	// newErrors and oldErrors are the errors and wrong answers in the repetitions.
@@ -33,7 +34,11 @@ func confirm(ctx context.Context, o Options, log *reports.Log) {
 	c := newConfirmation(o, log)
 	defer c.finish(time.Now())
 
-	// Missing evidence comes first, because it can show further suspects.
+	if o.Baseline != nil {
+		c.askMainServer(ctx)
+	}
+
+	// Missing evidence comes next, because it can show further suspects.
 	if o.Keep != nil || o.Baseline != nil {
 		c.repeatUndecided(ctx, c.completeBaseline(ctx))
 	}
@@ -45,7 +50,11 @@ func confirm(ctx context.Context, o Options, log *reports.Log) {
 	}
 
 	// A changed answer or a new failure counts only if the new build shows it again, and the old build does not.
-	c.repeatSuspects(ctx)
+	// A replay can bring a change back, and the list may then have further suspects.
+	for hasNews := true; hasNews; {
+		c.repeatSuspects(ctx)
+		hasNews = c.replayEarlierRequests(ctx)
+	}
 
 	// Errors and wrong data can depend on load, so they count even if their suspects were cleared.
 	log.End.Errors = c.compareErrors(ctx)
@@ -64,6 +73,8 @@ func newConfirmation(o Options, log *reports.Log) *confirmation {
 	if o.Base != nil && o.Baseline != nil {
 		c.oldSide = newOldSide(o)
 	}
+
+	c.suspects = suspect.NewList(log.Header.Baseline, c.oldSide != nil)
 	return c
 }
 
@@ -216,9 +227,8 @@ func (c *confirmation) undecidedChecks() (ids []string) {
 
 // repeatSuspects runs rounds until each entry that would fail the run is confirmed, or has no suspects left.
 func (c *confirmation) repeatSuspects(ctx context.Context) {
-	suspects := suspect.NewList(c.log.Header.Baseline, c.oldSide != nil)
 	for {
-		round := suspects.Next(reports.Assemble(c.log))
+		round := c.suspects.Next(reports.Assemble(c.log))
 		if len(round.Cases) == 0 {
 			return
 		}
@@ -226,10 +236,10 @@ func (c *confirmation) repeatSuspects(ctx context.Context) {
 		if c.newSide.err == nil {
 			c.announce(round, "to confirm suspected changes")
 		}
-		onNew, onOld := runOnBoth(ctx, round, c.newSide, c.oldSide)
+		onNew, onOld := onBoth(ctx, c.newSide, c.oldSide, func(s *side) repetition { return s.run(ctx, round, nil) })
 
-		suspects.Count(c.judge(round, onNew), c.judge(round, onOld))
-		c.outcome.Suspects = suspects.Decided()
+		c.suspects.Count(c.judge(round, onNew), c.judge(round, onOld))
+		c.outcome.Suspects = c.suspects.Decided()
 
 		c.newErrors = append(c.newErrors, errorsOf(onNew.log)...)
 		c.oldErrors = append(c.oldErrors, errorsOf(onOld.log)...)

@@ -32,7 +32,7 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 		options.Described = o.Operations.area
 	}
 	if o.round != nil {
-		options.Round = &sweep.Round{Cases: o.round.Cases, Times: o.round.Times}
+		options.Round = &sweep.Round{Cases: o.round.Cases, Times: o.round.Times, IsReplay: o.round.IsReplay}
 	}
 	options.TriesBothOrders = o.WritesExpectations && o.Baseline == nil
 	options.Subject = subjectOf(o, d, options.IsCluster)

@@ -28,8 +28,8 @@ func WriteAnnotations(w io.Writer, run *Run) error {
 		}
 
 		lines = append(lines, plaintext.Cut(e.Case(), longest)+": "+e.Proof(longest), e.Again(run))
-		if e.Fails() {
-			lines = append(lines, "To accept it, add "+run.acceptFlag()+" to the command of the run.")
+		if e.Fails() && !run.Baseline.WritesExpectations {
+			lines = append(lines, "To accept it, add "+run.acceptFlag()+" --accept "+e.IDs()[0]+" to the command of the run.")
 		}
 		b.WriteString(annotation(e.Fails(), fmt.Sprintf("%d. %s (%s)", e.Number, impactTitles[e.Impact], e.Extent()), lines...))
 	}

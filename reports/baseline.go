@@ -24,6 +24,10 @@ type BaselineRun struct {
 	IsNarrowed bool `json:"narrowed,omitempty"`
 	// HasFirstRules is true if the answers were compared by the rules of release 0.6.0.
 	HasFirstRules bool `json:"firstRules,omitempty"`
+	// HasBase is true if the run could repeat its suspects on the old build.
+	HasBase bool `json:"hasBase,omitempty"`
+	// WritesExpectations is true if the run ends with writing an expectations file.
+	WritesExpectations bool `json:"writesExpectations,omitempty"`
 }
 
 // Baseline is what the log of a run keeps of its baseline.
@@ -91,7 +95,8 @@ func (r *Run) addErrors(end *End) {
 
 // compareWith makes the run fail for what has changed since the baseline, and for nothing else. The expectations have been applied.
 func (r *Run) compareWith(b *Baseline, expectations []Expectation, confirmation Confirmation) {
-	r.Baseline = &b.Run
+	r.Baseline = new(b.Run)
+	r.Baseline.HasBase = confirmation.HasBase
 	r.Suspects = confirmation.Suspects
 	isStrict := slices.Contains(r.Selection.Tiers, "strict")
 	used := map[Acceptance]bool{}
@@ -107,6 +112,7 @@ func (r *Run) compareWith(b *Baseline, expectations []Expectation, confirmation 
 			c.BaselineSymptoms = b.Symptoms[c.ID]
 		}
 		if c.Baseline == nil {
+			c.listFindings()
 			continue
 		}
 
@@ -120,6 +126,7 @@ func (r *Run) compareWith(b *Baseline, expectations []Expectation, confirmation 
 			d.Fails = len(accepting) == 0 && (d.Kind == ChangedBehaviour || isStrict)
 		}
 		c.doubtUndecided()
+		c.listFindings()
 		c.failForDifferences()
 	}
 
@@ -136,8 +143,11 @@ func (c *CheckResult) differenceOfVerdict(before Verdict, expectations []Expecta
 	mayPass := slices.ContainsFunc(expectations, func(e Expectation) bool { return e.MayPass && e.Covers(c.ID) })
 	hasCases := c.Baseline != nil && c.Baseline.Compared+c.Baseline.NotSent > 0
 
+	// A known failure of a permission does not excuse an API that asks for no login at all.
+	hasApplied := before == Pass || (before == Fail && c.Obstacle == ObstacleOpenAPI)
+
 	switch {
-	case before == Pass && c.Verdict == Inapplicable && c.Code != NoRequest && !c.cannotBeCompared():
+	case hasApplied && c.Verdict == Inapplicable && c.Code != NoRequest && !c.cannotBeCompared():
 		return []Difference{{
 			Case: c.ID, Kind: ChangedBehaviour, Cause: "A check that has passed no longer applies", Detail: c.Reason, Value: c.Code,
 			IsInapplicable: true, IsOpenAccess: c.Obstacle == ObstacleOpenAPI, Route: c.OpenRoute,
@@ -186,34 +196,6 @@ func (c *CheckResult) doubtUndecided() {
 	c.Reason = "the server was too slow for " + number(c.Baseline.Undecided, "case")
 	c.Deviation = nil
 	c.Expectation = Standing{Status: Unexpected}
-}
-
-// failForDifferences overrides the expectations of the whole check, because a change is accepted case by case.
-func (c *CheckResult) failForDifferences() {
-	first := c.firstFailing()
-	if !first.Fails {
-		return
-	}
-
-	c.Verdict = Fail
-	c.Code = Changed
-	c.Reason = first.Case + ": " + first.Detail
-	c.Deviation = nil
-	c.Symptoms = nil
-	c.Evidence = []Evidence{}
-	c.Expectation = Standing{Status: Unexpected}
-}
-
-// firstFailing returns the zero value if no difference fails.
-func (c CheckResult) firstFailing() Difference {
-	if c.Baseline != nil {
-		for _, d := range c.Baseline.Differences {
-			if d.Fails {
-				return d
-			}
-		}
-	}
-	return Difference{}
 }
 
 // baselineStatements say what the runs could compare, and what not.

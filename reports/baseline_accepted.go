@@ -10,7 +10,7 @@ import (
 
 // withoutValues returns the warning about accepted changes that lack their values, or none.
 func (b *Baseline) withoutValues() []Statement {
-	broad := slices.DeleteFunc(slices.Clone(b.Accepted), func(a Acceptance) bool { return a.Value != "" })
+	broad := slices.DeleteFunc(slices.Clone(b.Accepted), func(a Acceptance) bool { return a.Value != "" || a.Case == "" })
 	if len(broad) == 0 {
 		return nil
 	}
@@ -64,14 +64,18 @@ func (r *Run) unusedStatements(unused []Acceptance) (all []Statement) {
 
 func unusedStatement(unused []Acceptance, advice string) Statement {
 	// An entry of the file has an acceptance for each of its cases.
-	entries := lists.GroupBy(unused, func(a Acceptance) [3]string { return [3]string{a.Cause, a.Value, a.Reason} })
+	entries := lists.GroupBy(unused, func(a Acceptance) [3]string { return [3]string{a.Cause + a.Everywhere.Property, a.Value, a.Reason} })
 	s := Statement{
 		Topic: "unused-acceptances", Kind: StatementWarning,
 		Text: fmt.Sprintf("The expectations file has %s with %s that the run does not have. %s",
 			number(len(entries), "accepted change"), number(len(unused), "case"), advice),
 	}
 	for _, a := range unused {
-		s.Details = append(s.Details, strings.TrimSuffix(a.Case+": "+a.Cause+": "+a.Value, ": "))
+		detail := strings.TrimSuffix(a.Case+": "+a.Cause+": "+a.Value, ": ")
+		if r := a.Everywhere; r.Property != "" {
+			detail = fmt.Sprintf("all cases: %s from %s to %s", r.Property, r.From, r.To)
+		}
+		s.Details = append(s.Details, detail)
 	}
 	return s
 }

@@ -4,6 +4,7 @@ import "github.com/nacos-tck/nacos-tck/internal/gate"
 
 // The types of the gate that logs and reports store. docs/schema/report.schema.json describes their fields.
 type (
+	Replacement    = gate.Replacement
 	Difference     = gate.Difference
 	DifferenceKind = gate.DifferenceKind
 	AnswerChange   = gate.AnswerChange

@@ -13,8 +13,8 @@ type entry struct {
 	gate.Entry
 	// Checks have the ids in Results.
 	Checks []CheckResult
-	// sharesChecksWith has the numbers of the other failing entries that the checks of this entry show.
-	sharesChecksWith []int
+	// sharesChecks is true if a check of this entry is in another failing entry too.
+	sharesChecks bool
 }
 
 var impactTitles = map[gate.Impact]string{
@@ -82,29 +82,23 @@ func (r *Run) entriesOfChecks(checks []CheckResult) (entries []gate.Entry) {
 	rest.Checks = lists.Filter(checks, func(c CheckResult) bool { return c.Verdict != Inconclusive })
 	for _, p := range rest.Problems() {
 		first := p.Checks[0]
-		word := strings.ToLower(findingWord(first))
-		entries = append(entries, gate.Entry{Title: titleOfChecks(p), Word: word, Impact: first.impact(), Results: idsOf(p.Checks)})
+		entries = append(entries, gate.Entry{
+			Title: titleOfChecks(p), Word: strings.ToLower(findingWord(first)), Impact: first.impact(), Results: idsOf(p.Checks),
+			NeedsEarlierRequests: r.needsEarlierRequests(first.ID),
+		})
 	}
 	return entries
 }
 
 func noteSharedChecks(entries []entry) {
-	numbers := map[string][]int{} // by check
-	for _, e := range entries {
+	counts := map[string]int{} // by check
+	for _, e := range lists.Filter(entries, entry.Fails) {
 		for _, id := range e.checkIDs() {
-			if e.Fails() {
-				numbers[id] = append(numbers[id], e.Number)
-			}
+			counts[id]++
 		}
 	}
 
 	for i, e := range entries {
-		var all []int
-		for _, id := range e.checkIDs() {
-			all = append(all, numbers[id]...)
-		}
-
-		slices.Sort(all)
-		entries[i].sharesChecksWith = slices.DeleteFunc(slices.Compact(all), func(n int) bool { return n == e.Number })
+		entries[i].sharesChecks = slices.ContainsFunc(e.checkIDs(), func(id string) bool { return counts[id] > 1 })
 	}
 }

@@ -9,12 +9,14 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/gate"
-	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
-// newResults returns the checks that have an unexpected result for another reason than their differences.
-// A step that went wrong on the old build too explains no new failure, so such a check gets the deviation of its own assertion.
+// newResults returns the results of ownResults, with the deviations that should name them.
+//
+// The deviation of a check is its first step that went wrong. Suppose that a server has always refused a subscription, and a check that
+// subscribes now also fails at its assertion. The refusal is then no news, and would be a misleading title. So if the old build has had
+// the same deviation, in this check or in another, the check gets the deviation of its own assertion.
 func (r *Run) newResults() []CheckResult {
 	isOld := map[cause]bool{}
 	for _, c := range r.Checks {
@@ -23,7 +25,7 @@ func (r *Run) newResults() []CheckResult {
 		}
 	}
 
-	checks := lists.Filter(r.Checks, func(c CheckResult) bool { return c.Expectation.Status != Expected && c.Code != Changed })
+	checks := r.ownResults()
 	for i, c := range checks {
 		if !c.deviates() || c.Deviation.Consequence == nil {
 			continue

@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -54,12 +55,24 @@ func (c *console) changes() {
 	if len(parts) > 0 {
 		c.line("")
 		c.out.WriteString("To repeat a change, add its --select to: " + plaintext.Line(c.run.Command) + "\n")
-		c.wrapped("To accept changes, add "+c.run.acceptFlag()+" to your command. "+afterAccepting, 0)
+		c.offerAccepting()
 		c.offerVarying(parts)
 	}
 	if len(harmless) > 0 && (c.Verbose || len(parts) == 0) {
 		c.harmless(harmless)
 	}
+}
+
+func (c *console) offerAccepting() {
+	if c.run.Baseline.WritesExpectations {
+		return
+	}
+
+	text := "To accept changes, add " + c.run.acceptFlag() + " to your command"
+	if len(c.run.Findings) > 1 {
+		text += ", and --accept ID for only one of them"
+	}
+	c.wrapped(text+". "+afterAccepting, 0)
 }
 
 func (c *console) harmless(entries []entry) {
@@ -104,7 +117,12 @@ func (c *console) entry(e entry) {
 		}
 		c.line("%s%s", start, e.Proof(width-len([]rune(start))))
 	}
-	c.out.WriteString(margin + plaintext.Line(e.Extent()+"; "+e.selection()) + "\n")
+
+	flags := cmp.Or(e.selection(c.run), "no --select")
+	if e.Fails() && len(c.run.Findings) > 1 {
+		flags += "; id " + e.IDs()[0]
+	}
+	c.out.WriteString(margin + plaintext.Line(e.Extent()+"; "+flags) + "\n")
 }
 
 func (c *console) explainEntry(e entry) {

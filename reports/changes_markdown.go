@@ -58,7 +58,9 @@ func partsMarkdown(run *Run, parts []part, room int) string {
 		}
 	}
 
-	fmt.Fprintf(&b, "To accept changes, add %s to the command of the run. %s\n\n", plaintext.Code(run.acceptFlag()), afterAccepting)
+	if !run.Baseline.WritesExpectations {
+		fmt.Fprintf(&b, "To accept changes, add %s to the command of the run. %s\n\n", plaintext.Code(run.acceptFlag()), afterAccepting)
+	}
 	fmt.Fprintf(&b, "A request needs its set-up first: %s has the whole script, and the details of every change. %s\n\n",
 		HTMLFile, prose(scriptVariables))
 	return b.String()
@@ -101,7 +103,7 @@ func (e entry) markdown(run *Run) string {
 			fmt.Fprintf(&b, "- Warning: %s\n", warning)
 		}
 	}
-	item(beforeVarying, e.Varying())
+	item(beforeVarying, e.Varying(run))
 	return b.String() + "</details>\n\n"
 }
 

@@ -6,7 +6,6 @@ import (
 	"html"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 
@@ -43,6 +42,9 @@ func partsOf(entries []entry) (parts []part, harmless []entry) {
 			parts = append(parts, part{Title: impactTitles[e.Impact]})
 		}
 		last := &parts[len(parts)-1]
+		if i == 0 && e.Impact == gate.OtherChange { // no heading comes before it
+			last.Title = "Changes"
+		}
 		last.Entries = append(last.Entries, e)
 	}
 	return parts, nil
@@ -90,7 +92,8 @@ func (e entry) Causes() []string {
 
 // checkIDs returns all checks of the entry.
 func (e entry) checkIDs() []string {
-	return append(lists.ByFrequency(e.Differences, func(d *gate.Member) string { return d.Check }), idsOf(e.Checks)...)
+	ids := lists.ByFrequency(e.Differences, func(d *gate.Member) string { return d.Check })
+	return append(ids, lists.Filter(idsOf(e.Checks), func(id string) bool { return !slices.Contains(ids, id) })...)
 }
 
 // Extent says how much the entry concerns: "31 cases of 2 routes, and 3 checks".
@@ -117,8 +120,11 @@ func (e entry) finding() Finding {
 	return Finding{Title: e.Title, Items: e.Routes(), Checks: e.checkIDs(), Blocks: idsOf(blocked)}
 }
 
-// selection returns the flag that repeats the example.
-func (e entry) selection() string {
+// selection returns the flag that repeats the example. It is empty if that needs all checks.
+func (e entry) selection(r *Run) string {
+	if e.NeedsEarlierRequests {
+		return r.selectFlag()
+	}
 	if len(e.Differences) == 0 {
 		return e.Checks[0].Select
 	}
@@ -126,37 +132,9 @@ func (e entry) selection() string {
 }
 
 // Again returns the command that repeats the example.
-func (e entry) Again(r *Run) string { return plaintext.Line(r.Command + " " + e.selection()) }
-
-// Accept returns the command that writes all of the entry to an expectations file.
-func (e entry) Accept(r *Run) string {
-	return plaintext.Line(r.Command + " --select " + strings.Join(e.checkIDs(), ",") + " " + r.acceptFlag())
+func (e entry) Again(r *Run) string {
+	return plaintext.Line(strings.TrimSpace(r.Command + " " + e.selection(r)))
 }
-
-// AlsoAccepted returns a warning about the other entries and the known failures that the command of Accept writes, or "".
-func (e entry) AlsoAccepted() string {
-	const mostNumbers = 10
-	var numbers, warnings []string
-	for _, n := range e.sharesChecksWith {
-		numbers = append(numbers, strconv.Itoa(n))
-	}
-
-	if len(numbers) > 0 {
-		list := plaintext.List(numbers, ", ", mostNumbers)
-		warnings = append(warnings, "That also accepts cases of other changes ("+list+"): delete those from the file.")
-	}
-	if count := len(e.explainedChecks()); count > 0 {
-		warnings = append(warnings, "The command writes "+number(count, "known failure")+" too: read why each of those checks fails.")
-	}
-	return strings.Join(warnings, " ")
-}
-
-func (r *Run) acceptFlag() string {
-	return "--write-expectations " + plaintext.ShellWord(cmp.Or(r.Baseline.Expectations, "known.yaml"))
-}
-
-// afterAccepting follows a command with acceptFlag.
-const afterAccepting = "In that file, keep only the changes that you intend. Then give it to each run with --expectations."
 
 // Case names the example.
 func (e entry) Case() string {
@@ -290,6 +268,9 @@ func (e entry) Script() []string {
 
 	d := e.Differences[at]
 	lines := []string{"# " + scriptVariables}
+	if d.NeedsEarlierRequests {
+		lines = append(lines, "# A fresh server does not show the change. The script lacks the earlier requests that cause it.")
+	}
 	if d.NeedsGRPC() {
 		lines = append(lines, "# curl cannot take the steps in comments, so the answers can differ. nacos-tck takes all of them.")
 	}
@@ -327,3 +308,10 @@ func (e entry) explainedChecks() []string {
 
 // mostAlso is the argument of Also for a short report.
 const mostAlso = 4
+
+var textAndQuotation = regexp.MustCompile("(?s)(.*?)(?:`([^`]+)`|$)")
+
+// quotations divides a sentence for the page. Each part has a text at index 1, and the quotation in backticks after it at index 2.
+func quotations(sentence string) [][]string {
+	return textAndQuotation.FindAllStringSubmatch(sentence, -1)
+}

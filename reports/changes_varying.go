@@ -14,7 +14,14 @@ import (
 const beforeVarying = "If the value varies between two starts of one build, allow any value in the expectations file, with a reason"
 
 // Varying returns the line of an expectations file that marks the changed properties of the entry as varying, or "".
-func (e entry) Varying() string {
+//
+// The advice would hide a regression where the run knows the cause: the old build has given its old value again on this machine, or the
+// value follows from another change.
+func (e entry) Varying(r *Run) string {
+	if r.Baseline.HasBase || e.NeedsEarlierRequests || !e.Answer().MayVary || e.Answer().IsTime {
+		return ""
+	}
+
 	candidates := slices.DeleteFunc(slices.Clone(e.Differences), func(d *gate.Member) bool { return !d.Fails || d.Answer == nil || !d.Answer.MayVary })
 	if len(candidates) == 0 {
 		return ""
@@ -33,7 +40,7 @@ func (e entry) Varying() string {
 func (c *console) offerVarying(parts []part) {
 	for _, p := range parts {
 		for _, e := range p.Entries {
-			if line := e.Varying(); line != "" {
+			if line := e.Varying(c.run); line != "" {
 				c.wrapped(fmt.Sprintf("Change %d: %s:", e.Number, beforeVarying), 0)
 				c.out.WriteString("    " + line + "\n")
 				return

@@ -24,6 +24,10 @@ func (r *Run) Conclusion() string {
 func (r *Run) counts() string {
 	total := r.total()
 	parts := []string{fmt.Sprintf("%d of %s passed", total.Counts[passed], number(total.Checks, "check"))}
+	if r.Baseline != nil && r.Exit == ExitExpected && total.Counts[passed] == 0 { // "0 passed" would contradict the verdict above it
+		parts[0] = number(total.Checks, "check") + " compared"
+	}
+
 	for _, g := range total.groups() {
 		if g == knownFailure {
 			parts = append(parts, r.expectedFailures()...)

@@ -20,9 +20,9 @@ var (
 	reportScript string
 
 	reportContent = template.Must(template.New("report").Funcs(template.FuncMap{
-		"outcome": func(c CheckResult) string { return strings.ToLower(outcomeWord(c)) },
-		"finding": func(c CheckResult) string { return strings.ToLower(findingWord(c)) },
-		"items":   Problem.items, "server": Target.title, "headline": CheckResult.title,
+		"outcome":    func(c CheckResult) string { return strings.ToLower(outcomeWord(c)) },
+		"finding":    func(c CheckResult) string { return strings.ToLower(findingWord(c)) },
+		"quotations": quotations, "items": Problem.items, "server": Target.title, "headline": CheckResult.title,
 		"found": actualText, "known": expectationReason,
 		"drawings": drawingsOf, "legend": (*Overview).legend, "quietLanes": (*Overview).quietLanes,
 		"groups": tally.groups, "shown": tally.shown, "extent": Problem.extent, "beforeVarying": func() string { return beforeVarying },

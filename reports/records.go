@@ -148,6 +148,8 @@ type PlannedTimeline struct {
 	Class string        `json:"class"`
 	Group string        `json:"group,omitempty"`
 	Lasts time.Duration `json:"lasts"`
+	// Server is the name of a further server. It is empty for the first server, and in logs up to release 0.8.0.
+	Server string `json:"server,omitempty"`
 }
 
 // Lateness is a period in which the test machine ran nacos-tck late, by up to Worst.

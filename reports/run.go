@@ -153,6 +153,8 @@ type CheckResult struct {
 	BaselineSymptoms []Symptom `json:"baselineSymptoms,omitempty"`
 	// Baseline has what differs from the baseline. It is absent without one.
 	Baseline *BaselineComparison `json:"baseline,omitempty"`
+	// Findings has each reason why the check changes the exit code. Runs without a baseline, and reports up to release 0.8.0, lack it.
+	Findings []CheckFinding `json:"findings,omitempty"`
 	// Obstacle is what has kept the check from passing or failing, if the code does not say that.
 	Obstacle Obstacle `json:"obstacle,omitempty"`
 	// OpenRoute is a route of the check that asks for no login. Only some checks with the obstacle "open-api" have it.

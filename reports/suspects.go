@@ -40,6 +40,9 @@ type Suspect struct {
 	// New and Old say how often the repetitions on each build have shown the suspect.
 	New Frequency `json:"new"`
 	Old Frequency `json:"old"`
+	// Replays says how often the builds have got the earlier requests of the run, because a fresh server did not show the suspect.
+	// New and Old are then the counts after the last replay.
+	Replays int `json:"replays,omitempty"`
 }
 
 // Decision is what the repetitions of a suspect prove.
@@ -156,6 +159,9 @@ func (b *BaselineComparison) decideDifference(s Suspect) {
 	}
 
 	for i, d := range b.Differences {
+		if isSuspect(d) {
+			b.Differences[i].NeedsEarlierRequests = s.Replays > 0
+		}
 		if isSuspect(d) && d.Kind == ChangedBehaviour && s.Value != "" {
 			b.Differences[i].Value = s.Value
 			b.Differences[i].RenamedTo = s.RenamedTo
@@ -169,7 +175,11 @@ func (s Suspect) String() string {
 }
 
 func (s Suspect) evidence() string {
-	return fmt.Sprintf("%s (new build: %d of %d, old build: %d of %d)", decisionTexts[s.Decision], s.New.Shown, s.New.Of, s.Old.Shown, s.Old.Of)
+	text := decisionTexts[s.Decision]
+	if s.Replays > 0 {
+		text += " after the same earlier requests"
+	}
+	return fmt.Sprintf("%s (new build: %d of %d, old build: %d of %d)", text, s.New.Shown, s.New.Of, s.Old.Shown, s.Old.Of)
 }
 
 // statements list the suspects that were not confirmed, and say why a repetition could not be made.
@@ -203,9 +213,9 @@ func (c Confirmation) statements() (all []Statement) {
 	if c.HasBase {
 		builds = "on both builds"
 	}
-	note.Text = fmt.Sprintf("%s ran again for %s, %s. Results: %s.",
-		number(len(c.Suspects), "suspected change"), Duration(c.Lasted), builds, plaintext.JoinWithAnd(parts))
-	return slices.Concat(all, c.rareSuspects(), []Statement{note})
+	note.Text = fmt.Sprintf("To rule out chance, %d of the differing cases and checks ran again for %s, %s. Results: %s.",
+		len(c.Suspects), Duration(c.Lasted), builds, plaintext.JoinWithAnd(parts))
+	return slices.Concat(all, c.rareSuspects(), c.unexplainedSuspects(), []Statement{note})
 }
 
 // rareSuspects returns a warning about the cleared suspects that only the new build has shown again, or none.
@@ -225,6 +235,29 @@ func (c Confirmation) rareSuspects() []Statement {
 		text += " Name the old build with --base, to find out whether it varies too."
 	}
 	return []Statement{{Topic: "rare-suspects", Kind: StatementWarning, Text: text, Details: details}}
+}
+
+// unexplainedSuspects returns a warning about the suspects that may have lasted on one server, and that replays have cleared, or none.
+func (c Confirmation) unexplainedSuspects() []Statement {
+	var details []string
+	for _, s := range c.Suspects {
+		if s.Decision == DecisionNotReproduced && s.Replays > 0 {
+			details = append(details, s.String())
+		}
+	}
+	if len(details) == 0 {
+		return nil
+	}
+
+	text := "The server was not seen to recover from " + number(len(details), "suspected change") + ", which the same requests did not reproduce."
+	return []Statement{{Topic: "unexplained-suspects", Kind: StatementWarning, Text: text, Details: details}}
+}
+
+// needsEarlierRequests reports whether only a replay has confirmed the failure of a check.
+func (r *Run) needsEarlierRequests(check string) bool {
+	return slices.ContainsFunc(r.Suspects, func(s Suspect) bool {
+		return s.Check == check && s.Case == "" && s.Replays > 0 && s.Decision == DecisionChanged
+	})
 }
 
 const topicSuspects = "suspects"

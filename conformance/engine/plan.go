@@ -199,6 +199,7 @@ func (p *Plan[E]) Record() reports.Plan {
 		for _, t := range phase {
 			record.Timelines = append(record.Timelines, reports.PlannedTimeline{
 				ID: t.ID, Area: p.areas[t.ID], About: t.Description, Class: string(t.Class), Group: t.Group, Lasts: t.Duration,
+				Server: t.Server.name(),
 			})
 		}
 	}

@@ -13,27 +13,51 @@ type Acceptance struct {
 	Limit int    `json:"limit,omitempty"`
 	// HasFirstRules is true if the value was found by the rules of release 0.6.0.
 	HasFirstRules bool `json:"firstRules,omitempty"`
+	// Everywhere is accepted in all cases. An acceptance that has it has no case, no cause and no value.
+	Everywhere Replacement `json:"everywhere,omitzero"`
 }
 
 func (d Difference) isAcceptedBy(a Acceptance) bool {
 	if a.Case != d.Case || a.Cause != d.Cause {
 		return false
 	}
-	return (a.Value == "" || a.Value == d.Value || a.Value == d.ValueToAccept()) && (a.Limit == 0 || d.Count <= a.Limit)
+
+	// Release 0.7.0 has accepted a new name by the value of a loss.
+	hasEarlierValue := d.RenamedTo != "" && a.Value == d.Value
+	return (a.Value == "" || hasEarlierValue || a.Value == d.ValueToAccept()) && (a.Limit == 0 || d.Count <= a.Limit)
 }
 
-// ValueToAccept returns the value for an expectations file. It has the new name of a property, so that it does not accept a loss.
+// ValueToAccept returns the value for an expectations file. It tells the difference from a worse one with the same cause: a new name of
+// a property from its loss, and any other reason why a check no longer applies from an opened API.
 func (d Difference) ValueToAccept() string {
-	if d.RenamedTo == "" {
-		return d.Value
+	switch {
+	case d.RenamedTo != "":
+		return d.Value + "; renamed to " + d.RenamedTo
+	case d.IsInapplicable && d.IsOpenAccess:
+		return d.Value + "; the API asks for no login"
 	}
-	return d.Value + "; renamed to " + d.RenamedTo
+	return d.Value
 }
 
 // Accepting returns the acceptances that together cover a difference, or none.
 func Accepting(d Difference, all []Acceptance) []Acceptance {
+	if everywhere := acceptingEverywhere(d, all); len(everywhere) > 0 {
+		return everywhere
+	}
 	if at := slices.IndexFunc(all, d.isAcceptedBy); at >= 0 {
 		return all[at : at+1]
 	}
 	return nil
+}
+
+// acceptingEverywhere returns none unless each replacement of the difference is accepted.
+func acceptingEverywhere(d Difference, all []Acceptance) (found []Acceptance) {
+	for _, r := range ReplacementsToAccept(d) {
+		at := slices.IndexFunc(all, func(a Acceptance) bool { return a.Everywhere == r })
+		if at < 0 {
+			return nil
+		}
+		found = append(found, all[at])
+	}
+	return found
 }

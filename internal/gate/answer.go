@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// AnswerChange has the facts of a changed answer by which reports order and group differences.
+// AnswerChange has the facts of a changed answer by which differences are ordered and grouped.
 type AnswerChange struct {
 	// Operation and Route have given the answer. For an effect they name the read, and for a blocked case the step of its set-up.
 	Operation string     `json:"operation"`
@@ -43,7 +43,17 @@ type AnswerChange struct {
 	IsAsNacos bool `json:"asNacos,omitempty"`
 	// IsProtected is true for the answer to a write of a built-in item, such as the role of administrators.
 	IsProtected bool `json:"protected,omitempty"`
+	// Step is 0 for the answer to the request of the case, and then counts its later requests. Reports up to release 0.8.0 lack it.
+	Step int `json:"step,omitempty"`
+	// IsTime is true if a time has moved against the other times of its item, or against the clock of the server.
+	IsTime bool `json:"time,omitempty"`
 }
+
+// These texts stand for the value of a property whose content is compared apart.
+const (
+	AnyList   = "a list"
+	AnyObject = "an object"
+)
 
 // AnswerSide is what one of two runs has answered.
 type AnswerSide struct {
@@ -139,7 +149,7 @@ func (a AnswerChange) form() form {
 
 func (a AnswerChange) formOfProperty() form {
 	switch {
-	case a.After.Value == "":
+	case a.After.Value == "", a.After.Value == "null" && a.Before.Value == AnyList:
 		return removedProperty
 	case a.Before.Value == "":
 		return addedProperty
@@ -147,6 +157,15 @@ func (a AnswerChange) formOfProperty() form {
 		return otherBody
 	}
 	return otherValue
+}
+
+// isTimeOrOrder reports whether an answer still has all its data.
+func (a AnswerChange) isTimeOrOrder() bool { return a.IsTime || a.Part == PartOrder }
+
+// isWriteWithOtherOutcome reports whether only one of the two builds has carried out a write.
+func (d Difference) isWriteWithOtherOutcome() bool {
+	a := d.answer()
+	return a.IsWrite && (a.Before.Class == AnswerSuccess) != (a.After.Class == AnswerSuccess)
 }
 
 // isOfItems reports whether whole items differ, and not only their properties.

@@ -28,6 +28,10 @@ type Difference struct {
 	IsInapplicable bool `json:"inapplicable,omitempty"`
 	// RenamedTo is the name under which the answer now has the value of a lost property.
 	RenamedTo string `json:"renamedTo,omitempty"`
+	// Replacements describe the whole difference without its case. A difference in a status, in access or in data of users has none.
+	Replacements []Replacement `json:"replacements,omitempty"`
+	// NeedsEarlierRequests is true if a fresh server does not show the difference, but a server that has got the other requests does.
+	NeedsEarlierRequests bool `json:"needsEarlierRequests,omitempty"`
 	// IsEffect is true if a read after the request of the case differs.
 	IsEffect bool `json:"effect,omitempty"`
 	// Requests are that request and that read, as lines of a shell script, in which gRPC payloads are comments. Setup creates their data.
@@ -62,6 +66,8 @@ const (
 // Attempts says how the attempts at a case show a difference.
 type Attempts struct {
 	Frequency Frequency `json:"frequency"`
+	// IsLasting is true if the server of the run still showed the difference when it was last asked.
+	IsLasting bool `json:"lasting,omitempty"`
 	// IsRandom is true if the attempts have several new values.
 	IsRandom bool `json:"random,omitempty"`
 	// MayVary is true if the attempts of the baseline may agree only by chance, because other answers of the route vary there.

@@ -6,7 +6,10 @@ package gate
 
 import (
 	"cmp"
+	"fmt"
+	"hash/crc32"
 	"slices"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/lists"
 )
@@ -23,8 +26,10 @@ type Entry struct {
 	Differences []*Member
 	// Results has the ids of the checks that have an unexpected result of their own, besides their differences.
 	Results []string
+	// NeedsEarlierRequests is true if a fresh server does not show the example.
+	NeedsEarlierRequests bool
 
-	// claims have the differences that follow no other difference.
+	// claims have the differences that follow no other difference, and then the consequences of those.
 	claims []claim
 }
 
@@ -35,6 +40,9 @@ type Member struct {
 	leader *Member
 	// blamesWrite is true if the write of the case has changed, and not the read that shows the difference.
 	blamesWrite bool
+	// isConsequence is true if the leader is a request with another outcome, and this difference shows what that request has done.
+	isConsequence bool
+	isWidespread  bool
 }
 
 // List returns the changes of a run, the worst first. Each difference must name its check.
@@ -56,6 +64,9 @@ func List(differences []Difference, results []Result, groupRest func(ids []strin
 	slices.SortStableFunc(entries, worstFirst)
 	for i := range entries {
 		entries[i].Number = i + 1
+		if entries[i].NeedsEarlierRequests {
+			entries[i].Title = "Earlier requests cause this: " + entries[i].Title
+		}
 	}
 	return entries
 }
@@ -75,11 +86,13 @@ func (e Entry) Parts() (all [][]Difference) {
 	return all
 }
 
-// worstFirst orders entries of one impact too: server errors, then changes of ordinary requests, then the most cases.
+// worstFirst orders entries of one impact too. Times and orders come last. Before them come server errors,
+// then changes of ordinary requests, then the most cases.
 func worstFirst(a, b Entry) int {
 	x, y := a.Answer(), b.Answer()
 	return cmp.Or(
 		cmp.Compare(a.Impact, b.Impact),
+		lists.FalseFirst(x.isTimeOrOrder(), y.isTimeOrOrder()),
 		lists.FalseFirst(x.After.Class != AnswerServerError, y.After.Class != AnswerServerError),
 		lists.FalseFirst(!a.isOrdinary(), !b.isOrdinary()),
 		cmp.Compare(len(b.Differences)+len(b.Results), len(a.Differences)+len(a.Results)),
@@ -101,3 +114,22 @@ func (e Entry) isOrdinary() bool {
 
 // Fails reports whether the entry fails the run.
 func (e Entry) Fails() bool { return e.Impact < NoVerdict }
+
+// IsWidespread reports whether the entry is about a header or a property of many routes.
+func (e Entry) IsWidespread() bool { return len(e.Differences) > 0 && e.Differences[0].isWidespread }
+
+// IDs returns a name for each difference and result of an entry, the example first. Unlike the number and the title, such a name finds
+// the entry in a later run too, even if that run has a few more or fewer cases.
+func (e Entry) IDs() (all []string) {
+	add := func(parts ...string) {
+		all = append(all, fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(strings.Join(parts, "\n")))))
+	}
+
+	for _, d := range e.Differences {
+		add(d.Case, d.Cause, d.ValueToAccept())
+	}
+	for _, check := range e.Results {
+		add(check)
+	}
+	return all
+}

@@ -19,12 +19,18 @@ func explain(all []*Member) {
 	explainByWrites(unexplained(all))
 	explainByReads(unexplained(all))
 	explainByFreshData(unexplained(all))
+	explainByFirstOutcome(all)
+	explainByOtherCases(all)
 	explainErrorCounts(all)
+	explainWording(lists.Filter(all, func(d *Member) bool { return d.isWidespread && d.leader == nil }))
 }
 
-// unexplained returns the changed answers that follow no other difference so far.
+// unexplained returns the changed answers that follow no other difference so far. It leaves out widespread changes, which
+// say nothing about a single request.
 func unexplained(all []*Member) []*Member {
-	return lists.Filter(all, func(d *Member) bool { return d.leader == nil && d.Answer != nil && !d.Answer.IsBlocked })
+	return lists.Filter(all, func(d *Member) bool {
+		return d.leader == nil && d.Answer != nil && !d.Answer.IsBlocked && !d.isWidespread
+	})
 }
 
 // root returns the difference that explains a difference in the end. That can be the difference itself.

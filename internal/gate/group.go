@@ -11,7 +11,10 @@ import (
 
 // trait is what the differences of an entry have in common. Most of its fields are empty.
 type trait struct {
-	word string
+	word                 string
+	needsEarlierRequests bool
+	// widespread is the name of a header or a property.
+	widespread string
 	// access says whether a request is now allowed or forbidden.
 	access string
 	// newError and oldError are the gist of an error that has appeared or gone.
@@ -26,9 +29,10 @@ type trait struct {
 
 // groupDifferences returns an entry for each probable cause of the differences.
 func groupDifferences(differences []Difference) (entries []Entry) {
+	widespread := FindWidespread(differences)
 	var all []*Member
 	for _, d := range differences {
-		all = append(all, &Member{Difference: d})
+		all = append(all, &Member{Difference: d, isWidespread: widespread.Has(d)})
 	}
 	explain(all)
 
@@ -44,16 +48,27 @@ func groupDifferences(differences []Difference) (entries []Entry) {
 		e := &entries[entryOf[d.root()]]
 		e.Differences = append(e.Differences, d)
 	}
+	for i := range entries {
+		entries[i].addConsequences()
+	}
 	return entries
 }
 
 func newEntry(leaders []*Member) Entry {
 	slices.SortStableFunc(leaders, bestExampleFirst)
+	if leaders[0].isWidespread { // its most frequent value is the title
+		byValue := lists.GroupBy(leaders, (*Member).phrase)
+		slices.SortStableFunc(byValue, func(a, b []*Member) int { return cmp.Or(cmp.Compare(a[0].impact(), b[0].impact()), len(b)-len(a)) })
+		leaders = slices.Concat(byValue...)
+	}
 	first := leaders[0]
 
 	// Cases without their data say nothing new, if the entry has the failing step itself.
 	claims := claimsOf(lists.Filter(leaders, func(d *Member) bool { return d.answer().IsBlocked == first.answer().IsBlocked }))
-	return Entry{Title: claims[0].String(), Word: first.word(), Impact: first.impact(), Differences: leaders, claims: claims}
+	return Entry{
+		Title: claims[0].String(), Word: first.word(), Impact: first.impact(), Differences: leaders, claims: claims,
+		NeedsEarlierRequests: first.NeedsEarlierRequests,
+	}
 }
 
 // groupLeaders groups the differences that no other difference explains: first by their traits, and then by where they show.
@@ -75,6 +90,7 @@ func groupLeaders(leaders []*Member) [][]*Member {
 	for _, d := range leaders {
 		t := d.trait(isNewError, isLostError)
 		t.word = d.word()
+		t.needsEarlierRequests = d.NeedsEarlierRequests
 		narrow.add(t, d)
 	}
 	return narrow.merged(narrow.byAccess).merged(narrow.byAgedItem).merged(byWrite).merged(byRoutes).merged(byAnswers).merged(byInputs).members
@@ -89,6 +105,8 @@ func (d *Member) trait(isNewError map[string]bool, isLostError map[[2]string]boo
 	switch impact := d.impact(); {
 	case d.Answer == nil:
 		return trait{cause: d.phraseWithoutAnswers().verb}
+	case d.isWidespread:
+		return trait{widespread: a.Property}
 	case (impact == AccessRefused && a.IsOfCaller) || (impact == AccessAllowed && (a.IsOfCaller || a.IsProtected)):
 		return trait{access: fmt.Sprint(impact), operation: a.Operation}
 	case d.blamesWrite && a.isOfItems():
@@ -135,6 +153,7 @@ func (g *groups) merged(widen func(trait, []*Member) trait) *groups {
 	for i, t := range g.traits {
 		shared := widen(t, g.members[i])
 		shared.word = t.word
+		shared.needsEarlierRequests = t.needsEarlierRequests
 		wider.add(shared, g.members[i]...)
 	}
 	return &wider
@@ -227,6 +246,8 @@ func bestExampleFirst(a, b *Member) int {
 		cmp.Compare(a.impact(), b.impact()),
 		lists.FalseFirst(x.AgedItem != "", y.AgedItem != ""),
 		lists.FalseFirst(a.isIntermittent(), b.isIntermittent()),
+		lists.FalseFirst(x.IsTime, y.IsTime),
+		lists.FalseFirst(!a.isWriteWithOtherOutcome(), !b.isWriteWithOtherOutcome()),
 		lists.FalseFirst(!a.HasSetup, !b.HasSetup),
 		lists.FalseFirst(a.IsEffect, b.IsEffect),
 		lists.FalseFirst(a.NeedsGRPC(), b.NeedsGRPC()),

@@ -43,6 +43,8 @@ func (d Difference) impact() Impact {
 		return AccessAllowed
 	case isLetIn(a.Before) && a.After.Class == AnswerForbidden:
 		return AccessRefused
+	case a.IsTime, a.Property == ContentType:
+		return OtherChange
 	case a.IsAsNacos, a.IsWrite && a.isOfWholeBody() && a.form() == removedProperty: // an acknowledgement is no stored data
 		return OtherChange
 	case a.Part == PartProperty && a.After.Value != "" && a.Before.Value == "null" && !a.isOfWholeBody(): // a property is now filled in

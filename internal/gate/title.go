@@ -62,6 +62,8 @@ func (d *Member) phrase() phrase {
 		return a.phraseOfEffect()
 	case d.RenamedTo != "":
 		return phrase{"has renamed", a.Property + " to " + d.RenamedTo}
+	case d.isWidespread && a.Before.Value != "" && a.After.Value != "":
+		return a.phraseWithValues()
 	}
 	return a.phraseOfAnswer()
 }
@@ -135,6 +137,10 @@ func (c claim) String() string {
 	}
 
 	routes := c.subjects()
+	if first.isWidespread && len(routes) >= ManyRoutes {
+		return "On many routes, the server " + what
+	}
+
 	condition := claim(lists.Filter(c, func(d *Member) bool { return d.subject() == routes[0] })).condition()
 	text := routes[0] + " " + what + condition + c.commonError()
 	if first.blamesWrite {
@@ -168,6 +174,10 @@ func (c claim) objects() []string {
 // parts divides a claim into what needs a confirmation of its own: each property on each named route, and on all other routes together.
 func (c claim) parts() [][]*Member {
 	routes := c.subjects()
+	if c[0].isWidespread && len(routes) >= ManyRoutes { // its sentence names no route
+		routes = nil
+	}
+
 	return lists.GroupBy(c, func(d *Member) string {
 		return fmt.Sprint(min(slices.Index(routes, d.subject()), MostInTitle), " ", d.phrase().object)
 	})
@@ -193,6 +203,9 @@ func (c claim) condition() string {
 	case hasOneCase && name != "" && len(name) <= longestName:
 		if situation, isSituation := strings.CutPrefix(name, "("); isSituation {
 			return ` in the case "` + strings.Replace(situation, ")", `"`, 1)
+		}
+		if caller, isCaller := strings.CutPrefix(name, "from "); isCaller && a.IsOfCaller {
+			return " for " + caller
 		}
 		return " " + name
 	case a.IsOfCaller:

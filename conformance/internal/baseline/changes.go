@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
@@ -164,6 +165,12 @@ func (f *File) betweenAnswers(old, now Answer) (all []Change) {
 		return nil
 	}
 
+	// A changed header is in thousands of answers, and decoding their bodies would take most of the time.
+	if string(old.Body) == string(now.Body) && maps.Equal(old.Offsets, now.Offsets) {
+		old.Body = nil
+		now.Body = nil
+	}
+
 	onlyCounts := f.isArbitraryPart(old)
 	oldFacts, oldOrders := f.facts(old, onlyCounts)
 	facts, orders := f.facts(now, onlyCounts)
@@ -234,6 +241,12 @@ func changeOf(d compare.Difference, now Answer) Change {
 	c := Change{Path: d.Path, Old: d.Expected, New: d.Found}
 	name := compare.PropertyOf(d.Path)
 
+	// The fact of a list is empty, and reports would take that for an absent property.
+	if d.Kind == compare.OtherValue && name != compare.EntryValue {
+		c.Old = cmp.Or(c.Old, gate.AnyList)
+		c.New = cmp.Or(c.New, gate.AnyList)
+	}
+
 	switch {
 	case isWording(d, now):
 		c.Kind = OfWording
@@ -243,11 +256,11 @@ func changeOf(d compare.Difference, now Answer) Change {
 		c.Cause = now.operation() + " lists other entries"
 	case d.Kind == compare.Added:
 		c.Kind = NewProperty
-		c.New = cmp.Or(c.New, "a list")
+		c.New = cmp.Or(c.New, gate.AnyList)
 		c.Cause = "The property " + name + " is new"
 	case d.Kind == compare.Missing:
 		c.Kind = OfValue
-		c.Old = cmp.Or(c.Old, "a list")
+		c.Old = cmp.Or(c.Old, gate.AnyList)
 		c.Cause = "The property " + name + " is gone"
 	case name == compare.WholeBody || name == compare.EntryValue:
 		c.Kind = OfValue

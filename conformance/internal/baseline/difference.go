@@ -27,7 +27,7 @@ func (c Change) Difference() reports.Difference {
 		Answer: &reports.AnswerChange{
 			Operation: c.After.operation(), Part: parts[c.Kind], Path: path, Property: cmp.Or(c.shifted, compare.PropertyOf(general(c.Path))),
 			Before: c.Before.side(c.Old), After: c.After.side(c.New), IsWrite: c.After.IsWrite, IsBlocked: c.isBlocked,
-			MayVary: c.mayVary(),
+			MayVary: c.mayVary(), Step: c.Answer, IsTime: c.isOfTime(),
 		},
 	}
 }

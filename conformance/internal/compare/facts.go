@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
@@ -77,7 +78,7 @@ func (f flattener) addObject(parent string, object map[string]any) {
 			}
 		case isObject && enters && name != "metadata":
 			if f.rules.CountsObjects {
-				f.facts[path] = "an object"
+				f.facts[path] = gate.AnyObject
 			}
 			f.addObject(path, inner)
 		default:

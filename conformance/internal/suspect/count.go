@@ -34,6 +34,11 @@ type suspect struct {
 	// races is empty unless the kind is failedRaces.
 	races []*race
 
+	// hasEnded is true if the server of the main run was asked again, and no longer showed the suspect.
+	hasEnded bool
+	// replays has the result of each replay of the earlier requests.
+	replays []reports.Decision
+
 	rounds int
 	// isSampled is true after the first round for its entry, even if that round has repeated only other suspects.
 	isSampled bool
@@ -49,6 +54,7 @@ func ofDifference(d reports.Difference) *suspect {
 		s.kind = changedAging
 	default:
 		s.attempts = *d.Attempts
+		s.hasEnded = !d.Attempts.IsLasting
 		s.operation = d.Answer.Operation
 		s.isOpenAccess = d.Answer.IsOfCaller && d.Answer.Before.Class == reports.AnswerForbidden
 	}
@@ -64,8 +70,13 @@ func ofFailure(c reports.CheckResult, baseline *reports.Baseline) *suspect {
 	if len(s.races) > 0 {
 		s.kind = failedRaces
 	}
+
+	s.hasEnded = s.kind == newFailure && c.Code == reports.CaseDiffers // a write counts as lost only if it has worked later
 	return s
 }
+
+// hasCases is false for a suspect that needs its whole check.
+func (s *suspect) hasCases() bool { return s.kind == changedAnswer || s.kind == failedRaces }
 
 // isIntermittent reports whether only some attempts of the main run have shown the suspect.
 func (s *suspect) isIntermittent() bool { return s.attempts.Frequency.Shown < s.attempts.Frequency.Of }
@@ -158,7 +169,11 @@ func (s *suspect) frequencyOfAnswer(c reports.CheckResult) reports.Frequency {
 	return total
 }
 
+// isNewFailure is false for a check that fails only for its changed answers, which are suspects of their own.
 func isNewFailure(c reports.CheckResult) bool {
+	if c.Code == reports.Changed {
+		return false
+	}
 	return c.Verdict.IsFailure() && (c.Expectation.Status == reports.Unexpected || c.Expectation.Excuse == reports.ExcuseNoResultInBaseline)
 }
 

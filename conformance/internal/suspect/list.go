@@ -3,6 +3,7 @@ package suspect
 import (
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -15,6 +16,8 @@ type Round struct {
 	Cases map[string][]string
 	// Times is the number of repetitions, and SequentialTimes that number for scenarios that must run one after the other.
 	Times, SequentialTimes int
+	// IsReplay is true if each check runs once as in the main run. Only the named cases are repeated, after the others.
+	IsReplay bool
 }
 
 // rounds has the sizes of the rounds that a suspect can get.
@@ -53,13 +56,20 @@ func (l *List) Next(run *reports.Run) Round {
 	// All suspects get their first round before any gets its second, so that each has the same number of repetitions.
 	l.current = nil
 	for number, round := range rounds {
-		l.current = filter(waiting, func(s *suspect) bool { return s.rounds == number })
+		l.current = forOneRun(lists.Filter(waiting, func(s *suspect) bool { return s.rounds == number }))
 		if len(l.current) > 0 {
 			round.Cases = casesOf(l.current)
 			return round
 		}
 	}
 	return Round{}
+}
+
+// forOneRun leaves the failure of a whole check to a later run, if this run repeats single cases of that check.
+// Those cases could not show the failure, and would so clear it.
+func forOneRun(suspects []*suspect) []*suspect {
+	cases := casesOf(suspects)
+	return lists.Filter(suspects, func(s *suspect) bool { return s.hasCases() || len(cases[s.Check]) == 0 })
 }
 
 func casesOf(suspects []*suspect) map[string][]string {
@@ -122,7 +132,7 @@ func toRepeat(entry []*suspect) (chosen []*suspect) {
 	}
 
 	// The first suspects are the quickest to repeat.
-	sample := filter(entry, func(s *suspect) bool { return s.kind == entry[0].kind && !s.isIntermittent() })
+	sample := lists.Filter(entry, func(s *suspect) bool { return s.kind == entry[0].kind && !s.isIntermittent() })
 	wasSampled := slices.ContainsFunc(entry, func(s *suspect) bool { return s.isSampled })
 	if len(sample) > 0 && !wasSampled {
 		chosen = sample[:min(sampleSize, len(sample))]
@@ -133,11 +143,7 @@ func toRepeat(entry []*suspect) (chosen []*suspect) {
 	for _, s := range entry {
 		s.isSampled = true
 	}
-	return filter(chosen, func(s *suspect) bool { return s.Decision == Open })
-}
-
-func filter(all []*suspect, isWanted func(*suspect) bool) []*suspect {
-	return slices.DeleteFunc(slices.Clone(all), func(s *suspect) bool { return !isWanted(s) })
+	return lists.Filter(chosen, func(s *suspect) bool { return s.Decision == Open })
 }
 
 // Count decides about the suspects of the last round. It gets the results of their checks on each build, once for each recording.

@@ -96,16 +96,25 @@ func (f *ResultFlags) CheckFiles() error {
 	return nil
 }
 
-// Save writes the result files. It writes no expectations after an incomplete run, because failures would be missing.
+// Save writes the result files.
 func (f *ResultFlags) Save(run *reports.Run, known *fixtures.Expectations) error {
-	var problems []error
-	if f.Out != "" {
-		problems = append(problems, reports.Save(f.Out, run))
+	return errors.Join(f.SaveReports(run), f.SaveExpectations(run, known))
+}
+
+// SaveReports writes the files of --out.
+func (f *ResultFlags) SaveReports(run *reports.Run) error {
+	if f.Out == "" {
+		return nil
 	}
-	if f.writeExpectations != "" && run.Stop == nil {
-		problems = append(problems, fixtures.ExpectationsFrom(run, known).Write(f.writeExpectations))
+	return reports.Save(f.Out, run)
+}
+
+// SaveExpectations writes nothing after an incomplete run, because failures would be missing.
+func (f *ResultFlags) SaveExpectations(run *reports.Run, known *fixtures.Expectations) error {
+	if f.writeExpectations == "" || run.Stop != nil {
+		return nil
 	}
-	return errors.Join(problems...)
+	return fixtures.ExpectationsFrom(run, known).Write(f.writeExpectations)
 }
 
 // WrittenFiles returns a sentence for each file or directory that the flags have asked for.

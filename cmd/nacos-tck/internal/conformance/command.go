@@ -38,6 +38,7 @@ type conformanceFlags struct {
 	baseline   string
 	base       string
 	operations string
+	accept     []string
 	cli.ResultFlags
 
 	// tested and old are the two builds, each with the flags that its kind can have. old is nil without --base.
@@ -92,6 +93,7 @@ that change the whole server add up to three minutes, and need --destructive or 
 			"the run then sends more cases, and takes minutes"
 		flags.Lookup("expectations").Usage = "`file` with the known failures and the accepted changes"
 		flags.Lookup("write-expectations").Usage = "write such a `file` from the failures and changes of this run"
+		flags.StringSliceVar(&f.accept, "accept", nil, "write only the changes with these `ids`, which the list of changes shows")
 		flags.StringVar(&f.base, "base", "", "fail only for what has changed since this old `build`: a distribution, an image, a URL, or a command with {port}")
 		flags.StringVar(&f.baseline, "baseline", "", "take the answers of the old build from the run whose --out is this `directory`")
 	})
@@ -102,7 +104,7 @@ that change the whole server add up to three minutes, and need --destructive or 
 // run checks flags and files, then connects to the server and tests it.
 func (f *conformanceFlags) run(c *cobra.Command) error {
 	options, err := f.selection.Options()
-	if err := cmp.Or(err, f.completeTargets(c)); err != nil {
+	if err := cmp.Or(err, f.completeTargets(c), f.checkAccept(c)); err != nil {
 		return err
 	}
 	if _, _, err := net.SplitHostPort(f.console); f.console != "" && err != nil {
@@ -278,7 +280,7 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 
 	run := reports.Assemble(log)
 	run.Statements = slices.Concat(f.crashes.control, run.Statements, conformance.NotTested(run))
-	if err := errors.Join(f.Save(run, known), f.saveBaseline(o.Keep), cli.PrintRun(c, run)); err != nil {
+	if err := errors.Join(f.save(run, known), f.saveBaseline(o.Keep), cli.PrintRun(c, run)); err != nil {
 		return 0, err
 	}
 	if run.Exit != reports.ExitExpected || cli.Verbose(c) {

@@ -129,12 +129,13 @@ func (res *Results) differences(c *testcase.Case, earlier []reports.Difference) 
 		d := differenceOf(c, change)
 		d.Kind = s.kind
 		d.RenamedTo = s.newName
+		d.Replacements = s.replacements
 		d.Answer.IsUnchanged = d.IsEffect && last.isUnchangedAt(change)
 		d.Answer.IsAsNacos = d.IsEffect && res.hasItemAsNacos(c, change)
 		d.Value = res.oracle.Baseline.Value(s.changes, WholeAnswers(s.proof))
 		d.Attempts = &reports.Attempts{
 			Frequency: reports.Frequency{Shown: len(s.proof), Of: usable + s.accidents},
-			IsRandom:  s.isRandom, MayVary: res.oracle.Baseline.MayVary(change, d.Answer.Route),
+			IsLasting: s.isLasting, IsRandom: s.isRandom, MayVary: res.oracle.Baseline.MayVary(change, d.Answer.Route),
 		}
 
 		// The reads of the effect can have been sent several times. The last of them have given the answers.

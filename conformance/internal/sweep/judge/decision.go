@@ -12,6 +12,8 @@ type AttemptResult struct {
 	Whole baseline.Attempt
 	// Differs is the result of Oracle.Differs.
 	Differs, DiffersFromNacos, WaitsLong bool
+	// IsWidespread is true for an attempt that differs, if Oracle.HasOnlyWidespreadChanges.
+	IsWidespread bool
 	// ShowsNoEffect is true for an accepted write that can take time to show, and after which the reads show no change.
 	// MayBeLate is true if the attempt has not waited for the effect as long as a write may take.
 	ShowsNoEffect, MayBeLate bool
@@ -52,9 +54,21 @@ type Decision struct {
 // DecideCompared is DecideAnswers for a case that the baseline has. A case that differs gets further attempts, which give the new value
 // and the answers for the next baseline. They clear nothing: each attempt that differs makes the case a suspect.
 func DecideCompared(file *baseline.File, old baseline.Case, attempts []AttemptResult) Decision {
+	if len(attempts) == 0 {
+		return Decision{NeedsAttempt: true}
+	}
+
+	last := attempts[len(attempts)-1]
+	hasOwnChange := slices.ContainsFunc(attempts, func(a AttemptResult) bool { return a.Differs && !a.IsWidespread })
+
 	switch {
+	// The server must be asked again after the other cases, also if an earlier attempt was right: one of them may have damaged it since.
+	case last.Differs && hasOwnChange && !last.WaitsLong:
+		return Decision{NeedsAttempt: true}
 	case slices.ContainsFunc(attempts, AttemptResult.isAsExpected):
 		return Decision{Answers: old.Attempts}
+	case last.IsWidespread:
+		return Decision{Answers: []baseline.Attempt{last.Whole}}
 	case len(attempts) <= Repetitions:
 		return Decision{NeedsAttempt: true}
 	}

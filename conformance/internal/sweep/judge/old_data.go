@@ -130,6 +130,7 @@ func (s AgedStage) differences(file *baseline.File, c StageResult, read AgedCase
 		d := change.Difference()
 		d.Answer.AgedItem = s.Item
 		d.RenamedTo = newNameOverTime(file, change, changes)
+		d.Replacements = baseline.Replacements(alike)
 		d.Case = read.ID
 		d.Kind = kindOverTime(change)
 		d.Value = file.Value(alike, []baseline.Attempt{{Answer: change.After}})

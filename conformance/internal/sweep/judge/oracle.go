@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -23,13 +24,16 @@ type Oracle struct {
 	Deployment *testcase.Deployment
 
 	// checksums has the results of StepsOf.
-	checksums sync.Map
+	checksums  sync.Map
+	widespread widespread
 }
 
 // Round has the ids of some cases by their check, and the number of attempts at each.
 type Round struct {
 	Cases map[string][]string
 	Times int
+	// IsReplay is true if the run also sends the other cases of those checks, before the suspects.
+	IsReplay bool
 }
 
 // IsSuspect reports whether the run repeats the case as a suspect.
@@ -42,7 +46,7 @@ func (o *Oracle) IsSuspect(c *testcase.Case) bool {
 
 // IsLeftOut reports whether the run repeats only other cases of the same check.
 func (o *Oracle) IsLeftOut(c *testcase.Case) bool {
-	return len(o.Round.Cases[c.Check()]) > 0 && !o.IsSuspect(c)
+	return !o.Round.IsReplay && len(o.Round.Cases[c.Check()]) > 0 && !o.IsSuspect(c)
 }
 
 // sameRecordings is the earlier release of nacos-tck that has sent all cases with a recording.
@@ -85,7 +89,8 @@ func (o *Oracle) EffectDiffers(c *testcase.Case, observed view.Observation, whol
 	}
 
 	return slices.ContainsFunc(o.Baseline.Changes(old, []baseline.Attempt{whole}), func(change baseline.Change) bool {
-		return change.Answer > 0 && change.Kind != baseline.NewProperty && change.Kind != baseline.OfWording
+		isOfForm := change.Kind == baseline.NewProperty || change.Kind == baseline.OfWording || change.Path == gate.ContentType
+		return change.Answer > 0 && !isOfForm && !o.widespread.has(change)
 	})
 }
 

@@ -17,6 +17,11 @@ type suspect struct {
 	// accidents counts the attempts in proof that have an error, or lack their data.
 	accidents int
 	isRandom  bool
+	// replacements has what any attempt in proof has replaced. It is empty if one of them has another change.
+	replacements []reports.Replacement
+	// isLasting is true if the last attempt with long waits shows the suspect. Such an attempt follows the other cases.
+	// A widespread change gets no such attempt, so nothing has shown it to end.
+	isLasting bool
 	// newName is the name that a lost property has in the attempts in proof, or "" if they disagree.
 	newName string
 }
@@ -26,6 +31,10 @@ type suspect struct {
 func (res *Results) suspectsOf(c *testcase.Case) (all []*suspect, usable int) {
 	old, _ := res.oracle.InBaseline(c)
 	for _, a := range res.Attempts[c] {
+		for _, s := range all {
+			s.isLasting = s.isLasting && !a.WaitsLong
+		}
+
 		if !a.Differs {
 			usable++
 			continue
@@ -40,6 +49,8 @@ func (res *Results) suspectsOf(c *testcase.Case) (all []*suspect, usable int) {
 			if isAccident {
 				found.accidents = 1
 			}
+			found.isLasting = a.WaitsLong || a.IsWidespread
+			found.replacements = baseline.Replacements(found.changes)
 			all = join(all, found)
 		}
 	}
@@ -87,6 +98,8 @@ func join(all []*suspect, found *suspect) []*suspect {
 	s.isRandom = s.isRandom || !slices.EqualFunc(s.changes, found.changes, isSame)
 	s.proof = append(s.proof, found.proof...)
 	s.changes = found.changes
+	s.addReplacements(found.replacements)
+	s.isLasting = s.isLasting || found.isLasting
 	s.accidents += found.accidents
 	return all
 }
@@ -95,4 +108,17 @@ func join(all []*suspect, found *suspect) []*suspect {
 func (s *suspect) needsConfirmation(usable int) bool {
 	isIntermittent := len(s.proof) < usable+s.accidents
 	return !isIntermittent || (s.kind == reports.ChangedBehaviour && !s.changes[0].IsToError())
+}
+
+func (s *suspect) addReplacements(more []reports.Replacement) {
+	if len(s.replacements) == 0 || len(more) == 0 {
+		s.replacements = nil
+		return
+	}
+
+	for _, r := range more {
+		if !slices.Contains(s.replacements, r) {
+			s.replacements = append(s.replacements, r)
+		}
+	}
 }

@@ -67,7 +67,18 @@ func (r *Run) NewCollector(record, count func(*testcase.Case, *Attempt)) *Collec
 
 // SendAll sends the cases. Afterwards the answers are in Run.Answers.
 func (col *Collector) SendAll(ctx context.Context, cases []*testcase.Case) {
+	if col.run.Oracle.Round.IsReplay {
+		col.sendOthers(ctx, cases)
+		col.sendSuspects(ctx, cases)
+		return
+	}
+
 	col.sendSuspects(ctx, cases)
+	col.sendOthers(ctx, cases)
+}
+
+// sendOthers sends the cases that are no suspects, until their answers are confirmed.
+func (col *Collector) sendOthers(ctx context.Context, cases []*testcase.Case) {
 	cases = slices.DeleteFunc(slices.Clone(cases), col.run.Oracle.IsSuspect)
 
 	var differing []*testcase.Case
@@ -175,13 +186,15 @@ func (col *Collector) keepAnd(next func(*testcase.Case, *Attempt)) func(*testcas
 			MissesRole:    missingRole.Match(a.Whole.Answer.Body),
 		}
 		if r.Differs && col.run.Oracle.IsCompared(c) {
+			col.run.Oracle.NoteChanges(c, a.Whole)
+			r.IsWidespread = col.run.Oracle.HasOnlyWidespreadChanges(c, a.Whole)
 			r.Commands = a.commands(c)
 			r.Request = a.request
 		}
 
 		col.mu.Lock()
 		defer col.mu.Unlock()
-		if a.Discarded == Usable || (col.run.Oracle.IsCompared(c) && !r.Differs) {
+		if a.Discarded == Usable || r.IsWidespread || (col.run.Oracle.IsCompared(c) && !r.Differs) {
 			col.results.Attempts[c] = append(col.results.Attempts[c], r)
 		}
 		next(c, a)

@@ -179,6 +179,11 @@ func (a *Attempt) awaitLateEffect(ctx context.Context, c *testcase.Case) {
 // Differs reports whether the attempt differs from the baseline, or else from the recording.
 func (a *Attempt) Differs(c *testcase.Case) bool { return a.run.Oracle.Differs(c, a.Observed, a.Whole) }
 
+// hasOwnChange is Differs without the changes that many routes share.
+func (a *Attempt) hasOwnChange(c *testcase.Case) bool {
+	return a.Differs(c) && !a.run.Oracle.HasOnlyWidespreadChanges(c, a.Whole)
+}
+
 func (a *Attempt) effectDiffers(c *testcase.Case) bool {
 	return a.run.Oracle.EffectDiffers(c, a.Observed, a.Whole)
 }

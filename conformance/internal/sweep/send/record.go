@@ -118,7 +118,7 @@ func (a *Attempt) writeEvents(c *testcase.Case, rec *engine.Recorder) {
 	rec.CountCase()
 	rec.Fact(c.Check(), judge.AttemptEvent{
 		Case: c.Name, Observed: observed, IsSlow: a.Discarded != Usable, IsLost: a.effect == lost, Requests: len(a.exchanges),
-		HasBaseline: a.run.Oracle.Baseline != nil && c.HasWholeAnswers(), IsCompared: isCompared, HasChanged: isCompared && a.Differs(c),
+		HasBaseline: a.run.Oracle.Baseline != nil && c.HasWholeAnswers(), IsCompared: isCompared, HasChanged: isCompared && a.hasOwnChange(c),
 		IsLacking: a.run.Oracle.Lacks(c),
 	})
 }

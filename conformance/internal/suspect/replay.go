@@ -1,0 +1,93 @@
+package suspect
+
+import (
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/internal/lists"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// One request can damage a server, so that later requests fail. A fresh server that gets only those later requests shows nothing.
+// So a fresh server clears a suspect only if the server of the main run has recovered too. Otherwise both builds get the earlier
+// requests of that server again, and then the suspect. That is a replay.
+
+const (
+	// A server can get into a state by chance, and then all its attempts agree. So only whole replays count as repetitions.
+	replaysToConfirm = 2
+	mostReplays      = 3
+)
+
+// ToAskAgain returns a round for the server of the main run, with the failed checks that it can get again.
+// The sweep has already asked again for its cases, because its server ends before the run does.
+func (l *List) ToAskAgain(run *reports.Run, canAsk func(check string) bool) Round {
+	l.current = lists.Filter(slices.Concat(l.entriesOf(run)...), func(s *suspect) bool { return canAsk(s.Check) })
+	return Round{Cases: casesOf(l.current), Times: 2, SequentialTimes: 1}
+}
+
+// CountAskedAgain gets the results of that round. A suspect without a result has not been seen to end.
+func (l *List) CountAskedAgain(results []reports.CheckResult) {
+	for _, s := range l.current {
+		asked := *s
+		asked.count(results, nil)
+		s.hasEnded = asked.New.Shown < asked.New.Of
+	}
+}
+
+// NextReplay returns the suspects for one replay, or a round without cases. Checks with the same place can share a replay.
+func (l *List) NextReplay(placeOf func(check string) string) Round {
+	waiting := lists.Filter(l.repeated, (*suspect).needsReplay)
+	l.current = forOneRun(lists.Filter(waiting, func(s *suspect) bool { return placeOf(s.Check) == placeOf(waiting[0].Check) }))
+
+	round := rounds[0]
+	round.Cases = casesOf(l.current)
+	return round
+}
+
+func (s *suspect) needsReplay() bool {
+	if len(s.replays) > 0 {
+		return s.Decision == Open
+	}
+	return s.Decision == reports.DecisionNotReproduced && !s.hasEnded
+}
+
+// CountReplay is Count for a replay. The counts of a suspect are then those of its last replay.
+func (l *List) CountReplay(onNew, onOld []reports.CheckResult) {
+	for _, s := range l.current {
+		s.forgetCounts()
+		s.count(onNew, onOld)
+		if !l.hasBase { // the run of the baseline has had the same earlier requests
+			s.Old = l.stored(s)
+		}
+	}
+
+	for _, s := range l.current {
+		decision, _ := weigh(l.evidenceOf(s))
+		s.replays = append(s.replays, decision)
+		s.Replays = len(s.replays)
+		s.Decision = decideReplays(s.replays)
+	}
+}
+
+func (s *suspect) forgetCounts() {
+	s.New = reports.Frequency{}
+	s.Old = reports.Frequency{}
+	for _, r := range s.races {
+		*r = race{name: r.name}
+	}
+}
+
+// decideReplays returns what the replays so far prove together, or Open.
+func decideReplays(replays []reports.Decision) reports.Decision {
+	last := replays[len(replays)-1]
+	changed := len(lists.Filter(replays, func(d reports.Decision) bool { return d == reports.DecisionChanged }))
+
+	switch {
+	case last == reports.DecisionVaries || last == reports.DecisionNotRepeated:
+		return last
+	case changed == replaysToConfirm:
+		return reports.DecisionChanged
+	case changed == 0 || len(replays) == mostReplays:
+		return reports.DecisionNotReproduced
+	}
+	return Open
+}
