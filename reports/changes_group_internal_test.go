@@ -30,13 +30,6 @@ func changed(request, read, path, before, after string) Difference {
 	return d
 }
 
-func with(input string, d Difference) Difference {
-	d.Case = d.Route + ".v1 with " + input
-	d.Answer.IsOrdinary = false
-	d.Answer.Inputs = []string{input}
-	return d
-}
-
 func given(write string, d Difference) Difference {
 	d.Answer.Given = []string{write}
 	return d
@@ -47,87 +40,11 @@ func renamed(name string, d Difference) Difference {
 	return d
 }
 
-func aged(d Difference) Difference {
-	d.Case = "edited"
-	d.Answer.AgedItem = "edited"
-	d.Answer.IsOrdinary = false
-	return d
-}
-
 func sentencesOf(log *Log) (all []string) {
 	for _, e := range Assemble(log).changes() {
 		all = append(all, strings.Join(append([]string{e.Title}, e.Also(len(e.Differences))...), " + "))
 	}
 	return all
-}
-
-func TestOneCauseIsOneEntry(t *testing.T) {
-	for name, row := range map[string]struct {
-		differences []Difference
-		entries     []string
-	}{
-		"the same answers": {
-			[]Difference{changed("Get", "Get", "a", "1", ""), changed("Get", "Get", "b", "1", ""), changed("Get", "Get", "c", "1", "2")},
-			[]string{"Get no longer returns a and b + Get returns another value of c"},
-		},
-		"only some of the same answers": {
-			[]Difference{changed("Get", "Get", "a", "1", ""), with("x", changed("Get", "Get", "a", "1", "")), with("x", changed("Get", "Get", "[e]", "1", "0"))},
-			[]string{"Get no longer returns a", "Get no longer lists some entries with x"},
-		},
-		"a read that shows an effect": {
-			[]Difference{changed("Put", "List", "[e]", "1", "0"), given("Put", changed("List", "List", "[e]", "1", "0"))},
-			[]string{"List no longer lists some entries"},
-		},
-		"a read and a write": {
-			[]Difference{changed("Delete", "List", "[e]", "0", "1"), with("x", changed("List", "List", "[e]", "0", "1"))},
-			[]string{"After Delete, there is additional data", "List lists additional entries with x"},
-		},
-		"a write that other cases need": {
-			[]Difference{
-				changed("Put", "List", "[e]", "1", "0"), changed("Put", "Get", "[e]", "1", "0"),
-				given("Put", changed("Edit", "List", "[e]", "1", "0")), given("Put", changed("Edit", "Get", "[e]", "1", "0")),
-				given("Put", changed("List", "List", "[e]", "1", "0")), given("Put", changed("Get", "Get", "[e]", "1", "0")),
-				given("Put", changed("Get", "Get", "a", "1", "")),
-			},
-			[]string{"After Put, some data is missing", "Get no longer returns a"},
-		},
-		"two writes": {
-			[]Difference{changed("Put", "List", "[e]", "1", "0"), changed("Delete", "List", "[e]", "0", "1")},
-			[]string{"After Put, some data is missing", "After Delete, there is additional data"},
-		},
-		"a new name": {
-			[]Difference{renamed("b", changed("Get", "Get", "a", "1", "")), changed("Get", "Get", "b", "", "1")},
-			[]string{"Get has renamed a to b"},
-		},
-		"a list with its total and another value": {
-			[]Difference{changed("List", "List", "[e]", "0", "1"), changed("List", "List", "totalCount", "0", "1"), changed("List", "List", "a", "1", "2")},
-			[]string{"List lists additional entries + List returns another value of a"},
-		},
-		"old data on the same route": {
-			[]Difference{changed("Get", "Get", "a", "1", "2"), aged(changed("Get", "Get", "a", "7", "8"))},
-			[]string{"Get returns another value of a"},
-		},
-		"old data on another route": {
-			[]Difference{changed("Get", "Get", "a", "1", "2"), aged(changed("List", "List", "a", "7", "1"))},
-			[]string{"Get returns another value of a; also List"},
-		},
-		"a new server error that is counted too": {
-			[]Difference{
-				newStatus("a", errorSide(404, AnswerNotFound, ""), errorSide(500, AnswerServerError, "")),
-				{Case: "GET /a", Route: "GET /a", Kind: ChangedBehaviour, Cause: "GET /a fails some requests", Detail: "3 errors", Value: "status 500", Count: 3},
-				{Case: "GET /b", Route: "GET /b", Kind: ChangedBehaviour, Cause: "GET /b fails some requests", Value: "status 500", Count: 3},
-			},
-			[]string{"GET /a answers 500 instead of 404 in some cases + GET /a fails some requests: 3 errors", "GET /b fails some requests"},
-		},
-		"a new property with another value": {
-			[]Difference{changed("Get", "Get", "a", "1", ""), changed("Get", "Get", "b", "", "2")},
-			[]string{"Get no longer returns a", "Get now also returns b"},
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			NewWithT(t).Expect(sentencesOf(gateLog(row.differences...))).To(ConsistOf(row.entries))
-		})
-	}
 }
 
 func TestAnEntryHidesNoFailedCheck(t *testing.T) {

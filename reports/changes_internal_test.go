@@ -209,8 +209,8 @@ func TestSummaryHasNoMisleadingCommands(t *testing.T) {
 	long.Requests = []string{"curl '" + strings.Repeat("a", 1000) + "'"}
 
 	g := NewWithT(t)
-	g.Expect(gateMarkdown(Assemble(gateLog(long)))).NotTo(Or(ContainSubstring("curl '"), ContainSubstring("also accepts")))
-	g.Expect(gateMarkdown(Assemble(gateLog(long, lostProperty("weight"))))).To(ContainSubstring("also accepts cases of other changes (2)"))
+	g.Expect(gateMarkdown(Assemble(gateLog(long)))).NotTo(Or(ContainSubstring("curl '"), ContainSubstring("--accept")))
+	g.Expect(gateMarkdown(Assemble(gateLog(long, lostProperty("weight"))))).To(ContainSubstring("--accept"))
 }
 
 func TestChangesOfSeveralAgedItemsAreOneEntry(t *testing.T) {

@@ -138,7 +138,7 @@ func TestProgressCountsCases(t *testing.T) {
 		time.Sleep(11 * time.Second)
 		p.RunEnded()
 
-		NewWithT(t).Expect(b.String()).To(HaveSuffix(" 10s  1 running, 0 of 1 done, 70 of 900 cases, about 4m50s left\n"))
+		NewWithT(t).Expect(b.String()).To(HaveSuffix(" 10s  1 running, 0 of 1 done, 70 of 900 attempts, about 4m50s left\n"))
 	})
 }
 

@@ -157,7 +157,7 @@ func (p *Progress) line(now time.Time) string {
 	elapsed := now.Sub(p.start)
 	text := fmt.Sprintf("%3.0fs  %d running, %d of %d done", elapsed.Seconds(), len(p.running), p.ended, len(p.plan.Timelines))
 	if p.allCases > 0 {
-		text += fmt.Sprintf(", %d of %d cases", p.sentCases, p.allCases)
+		text += fmt.Sprintf(", %d of %d attempts", p.sentCases, p.allCases)
 	}
 
 	left := p.end.Sub(now)

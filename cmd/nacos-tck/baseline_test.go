@@ -121,3 +121,16 @@ func TestAMissingNewBuildIsRefusedBeforeTheOldBuildIsTested(t *testing.T) {
 		t.Errorf("expected no run on the old build, found %v", written)
 	}
 }
+
+func TestAWrongAcceptIsRefusedBeforeTheRun(t *testing.T) {
+	write := "--write-expectations=" + filepath.Join(t.TempDir(), "known.yaml")
+	for _, flags := range [][]string{
+		{"--accept=", "--base=2.2", write}, {"--accept=1", "--base=2.2", write}, {"--accept=3fa9c07e", "--base=2.2"}, {"--accept=3fa9c07e", write},
+	} {
+		r := run(t, append([]string{"conformance"}, flags...)...)
+
+		g := NewWithT(t)
+		g.Expect(r.code).To(Equal(reports.ExitUsage))
+		g.Expect(r.stderr).To(ContainSubstring("--accept"))
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -315,4 +316,38 @@ func TestARunningServerIsNoControlForACrash(t *testing.T) {
 		g.Expect(err).To(MatchError(ContainSubstring("running server")))
 		g.Expect(running.requests.Load()).To(BeZero())
 	})
+}
+
+// afterClusterUpdate gives a server a fault from the first update of a cluster on.
+func afterClusterUpdate(f fault) *faultyBuild {
+	var damaged sync.Map
+	isMet := func(server *fixtures.Target, r *http.Request) bool {
+		if isRoute(r, "PUT /v1/ns/cluster") {
+			damaged.Store(server, true)
+		}
+
+		_, isDamaged := damaged.Load(server)
+		return isDamaged && f.isMet(server, r)
+	}
+	return &faultyBuild{fault: fault{f.check, isMet, f.serve}, every: 1}
+}
+
+func TestAFreshServerClearsNoDamageByEarlierRequests(t *testing.T) {
+	testenv.Repetitive(t)
+	for _, f := range []fault{refusedRead, wrongPage} {
+		g := NewWithT(t)
+		checks := f.check + ",naming.sweep.update-cluster.v1"
+		_, good := new(faultyBuild).gate(t, checks, nil, nil)
+
+		run, _ := afterClusterUpdate(f).gate(t, checks, good, &faultyBuild{})
+		expectExit(t, run, reports.ExitFailed)
+		g.Expect(run.Findings).To(HaveEach(HaveField("Title", HavePrefix("Earlier requests cause this: "))))
+
+		run, _ = afterClusterUpdate(f).gate(t, checks, good, afterClusterUpdate(f))
+		expectExit(t, run, reports.ExitExpected)
+		g.Expect(run.Suspects).To(HaveEach(HaveField("Decision", reports.DecisionVaries)))
+
+		run, _ = afterClusterUpdate(f).gate(t, checks, good, &faultyBuild{workingStarts: 1})
+		expectExit(t, run, reports.ExitInconclusive)
+	}
 }

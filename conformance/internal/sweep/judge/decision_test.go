@@ -88,3 +88,20 @@ func TestOneStallDoesNotBecomeTheBaseline(t *testing.T) {
 		t.Errorf("expected a further attempt, found %+v", d)
 	}
 }
+
+func TestASuspectLastsUntilTheSameServerAnswersWithoutIt(t *testing.T) {
+	oracle, c := oracleWith(attemptsOf("b")[0].Whole)
+	for attempts, expected := range map[string]bool{"vvv": true, "bv": true, "vve": true, "vb": false, "vvb": false, "vvo": false} {
+		res := NewResults(oracle, nil)
+		res.Attempts[c] = attemptsOf(attempts)
+		if suspects, _ := res.suspectsOf(c); suspects[0].isLasting != expected {
+			t.Errorf("%s: expected %v", attempts, expected)
+		}
+	}
+
+	damagedMeanwhile := attemptsOf("bv")
+	damagedMeanwhile[1].WaitsLong = false
+	if !DecideCompared(oracle.Baseline, baseline.Case{}, damagedMeanwhile).NeedsAttempt {
+		t.Error("expected that the server is asked again")
+	}
+}

@@ -31,8 +31,9 @@ type suspect struct {
 func (res *Results) suspectsOf(c *testcase.Case) (all []*suspect, usable int) {
 	old, _ := res.oracle.InBaseline(c)
 	for _, a := range res.Attempts[c] {
+		isAccident := hasFault(a.Whole) && !slices.ContainsFunc(old.Attempts, hasFault)
 		for _, s := range all {
-			s.isLasting = s.isLasting && !a.WaitsLong
+			s.isLasting = s.isLasting && (!a.WaitsLong || isAccident)
 		}
 
 		if !a.Differs {
@@ -40,7 +41,6 @@ func (res *Results) suspectsOf(c *testcase.Case) (all []*suspect, usable int) {
 			continue
 		}
 
-		isAccident := hasFault(a.Whole) && !slices.ContainsFunc(old.Attempts, hasFault)
 		if !isAccident {
 			usable++
 		}

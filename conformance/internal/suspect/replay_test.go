@@ -1,0 +1,54 @@
+package suspect
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+func TestOneReplayConfirmsNothing(t *testing.T) {
+	const changed, gone = reports.DecisionChanged, reports.DecisionNotReproduced
+
+	// The last decision of a row follows from the others.
+	for _, row := range [][]reports.Decision{
+		{gone, gone},
+		{changed, Open},
+		{changed, changed, changed},
+		{changed, gone, Open},
+		{changed, gone, changed, changed},
+		{changed, gone, gone, gone},
+		{changed, reports.DecisionVaries, reports.DecisionVaries},
+		{reports.DecisionNotRepeated, reports.DecisionNotRepeated},
+	} {
+		last := len(row) - 1
+		NewWithT(t).Expect(decideReplays(row[:last])).To(Equal(row[last]), "%v", row)
+	}
+}
+
+func TestOnlyAPassOnTheSameServerSavesTheReplay(t *testing.T) {
+	failure := reports.CheckResult{ID: "a", Verdict: reports.Fail, Code: "never", Expectation: reports.Standing{Status: reports.Unexpected}}
+	run := &reports.Run{Baseline: &reports.BaselineRun{}, Checks: []reports.CheckResult{failure}}
+	fresh := []reports.CheckResult{{ID: "a", Verdict: reports.Pass}}
+
+	for verdict, replayed := range map[reports.Verdict]int{reports.Pass: 0, reports.Fail: 1, reports.Inconclusive: 1} {
+		again := failure
+		again.Verdict = verdict
+
+		l := NewList(&reports.Baseline{}, true)
+		l.ToAskAgain(run, func(string) bool { return true })
+		l.CountAskedAgain([]reports.CheckResult{again})
+		l.Next(run)
+		l.Count(fresh, fresh)
+
+		NewWithT(t).Expect(l.NextReplay(func(string) string { return "" }).Cases).To(HaveLen(replayed), "%s", verdict)
+	}
+}
+
+func TestSingleCasesDoNotRepeatAWholeCheck(t *testing.T) {
+	answer := &suspect{Suspect: reports.Suspect{Check: "a", Case: "1"}}
+	own := &suspect{Suspect: reports.Suspect{Check: "a"}, kind: newFailure}
+	other := &suspect{Suspect: reports.Suspect{Check: "b"}, kind: newFailure}
+	NewWithT(t).Expect(forOneRun([]*suspect{own, answer, other})).To(ConsistOf(answer, other))
+}

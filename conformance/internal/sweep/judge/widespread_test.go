@@ -1,0 +1,48 @@
+package judge
+
+import (
+	"strconv"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
+	"github.com/nacos-tck/nacos-tck/internal/gate"
+)
+
+func oracleWith(old baseline.Attempt) (*Oracle, *testcase.Case) {
+	s := StandardFor(Subject{Release: "2.5.1"})
+	c := s.Ordinary[0]
+	oracle := &Oracle{Standard: s, Baseline: baseline.New(), Deployment: &testcase.Deployment{}}
+	oracle.Baseline.Add(c.ID(), baseline.Case{Steps: oracle.StepsOf(c), Attempts: []baseline.Attempt{old}})
+	return oracle, c
+}
+
+func TestARunStopsWaitingOnlyForAWidespreadChange(t *testing.T) {
+	attempt := func(body string) baseline.Attempt {
+		a := baseline.Answer{Status: 200, Outcome: compare.Accepted, Body: []byte(body)}
+		return baseline.Attempt{Answer: a, Reads: []baseline.Answer{a}}
+	}
+	oracle, c := oracleWith(attempt(`{"api":1,"weight":1}`))
+	common, late := attempt(`{"api":2,"weight":1}`), attempt(`{"api":2,"weight":2}`)
+
+	g := NewWithT(t)
+	for route := range gate.ManyRoutes {
+		g.Expect(oracle.EffectDiffers(c, view.Observation{}, common)).To(BeTrue())
+		for _, path := range []string{"api", "weight"} {
+			oracle.widespread.note([]baseline.Change{{Kind: baseline.OfValue, Path: path, Old: "1", New: "2", After: baseline.Answer{Route: strconv.Itoa(route)}}})
+		}
+	}
+
+	g.Expect(oracle.Differs(c, view.Observation{}, common)).To(BeTrue())
+	g.Expect(oracle.EffectDiffers(c, view.Observation{}, common)).To(BeFalse())
+	g.Expect(oracle.HasOnlyWidespreadChanges(c, common)).To(BeTrue())
+	g.Expect(oracle.EffectDiffers(c, view.Observation{}, late)).To(BeTrue())
+	g.Expect(oracle.HasOnlyWidespreadChanges(c, late)).To(BeFalse())
+
+	once := []AttemptResult{{Whole: common, Differs: true, IsWidespread: true}}
+	g.Expect(DecideCompared(oracle.Baseline, baseline.Case{}, once).Answers).To(ConsistOf(common))
+}
