@@ -41,7 +41,7 @@ type AgedCase struct {
 func (s AgedStage) Compare(file *baseline.File, result *reports.BaselineComparison) {
 	byCopy := make([][]reports.Difference, len(s.Copies))
 	hasDoubt := slices.ContainsFunc(s.Copies, func(c StageResult) bool { return c.Doubt != "" })
-	var unlike, undecided int
+	var unlike, undecided, inOtherForm int
 
 	for i, read := range s.Cases {
 		old := file.Cases[read.ID]
@@ -53,12 +53,13 @@ func (s AgedStage) Compare(file *baseline.File, result *reports.BaselineComparis
 			continue
 		}
 
-		var isAlike, hasChanges bool
+		var isAlike, hasChanges, hasOtherForm bool
 		for n, c := range s.Copies {
 			timeline := c.Timelines[i]
 			changes := file.ChangesOverTime(old, timeline)
 			lacksEnd := read.IsWatched && !timeline.Reaches(s.MustReach)
 			isAlike = isAlike || (len(changes) == 0 && !lacksEnd && file.EndsAlike(old, timeline))
+			hasOtherForm = hasOtherForm || (!lacksEnd && areOfForm(changes))
 			if c.Doubt == "" {
 				hasChanges = hasChanges || len(changes) > 0
 				byCopy[n] = append(byCopy[n], s.differences(file, c, read, changes)...)
@@ -73,6 +74,9 @@ func (s AgedStage) Compare(file *baseline.File, result *reports.BaselineComparis
 			}
 		case read.IsWatched || (hasChanges && hasDoubt): // a copy with a doubt cannot confirm the change
 			undecided++
+			if hasOtherForm {
+				inOtherForm++
+			}
 		default:
 			unlike++
 		}
@@ -80,11 +84,25 @@ func (s AgedStage) Compare(file *baseline.File, result *reports.BaselineComparis
 
 	confirmed := withCommonCause(byCopy)
 	result.Differences = append(result.Differences, confirmed...)
-	if len(confirmed) > 0 {
+
+	switch {
+	case slices.ContainsFunc(confirmed, func(d reports.Difference) bool { return len(d.Replacements) == 0 }):
 		result.Compared += unlike + undecided
-	} else {
+	case len(confirmed) > 0: // a new header, which the user may have accepted, explains no missing answer and no other data
+		result.Compared += unlike + inOtherForm
+		result.Undecided += undecided - inOtherForm
+	default:
 		result.Undecided += undecided // the other reads are too rare to doubt a check, and count as not compared
 	}
+}
+
+// areOfForm reports whether there are changes, and none is about a status or data.
+func areOfForm(changes []baseline.TimedChange) bool {
+	var all []baseline.Change
+	for _, timed := range changes {
+		all = append(all, timed.Change)
+	}
+	return len(baseline.Replacements(all)) > 0
 }
 
 // withCommonCause returns the differences of the first copy whose causes all copies have. Only the first of a cause keeps its set-up.

@@ -74,6 +74,11 @@ var realChanges = map[string]struct{ ids, entries []string }{
 		[]string{"force-publish-skill.v3 in the state offline"},
 		[]string{"Other changes: POST /v3/admin/ai/skills/force-publish answers 200 instead of 400 in the state offline"},
 	},
+	// This row is from 3.3.0-SNAPSHOT. The second case also has another status of the version, another time and another order.
+	"nacos-fe2552510": {
+		[]string{"submit-skill.v3 in the state online", "submit-skill.v3 in the state revised"},
+		[]string{"Lost or wrong data: POST /v3/admin/ai/skills/submit answers 200 instead of 400"},
+	},
 	"nacos-14748": {
 		[]string{"search-configs.v3 with dataId=tck-*{id}", "search-configs.v3 with dataId=tck-*{id} and with pageSize=2"},
 		[]string{"Lost or wrong data: GET /v3/admin/cs/config/list lists its entries in another order"},

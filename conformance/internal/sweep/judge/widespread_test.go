@@ -3,6 +3,7 @@ package judge
 import (
 	"strconv"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 
@@ -10,7 +11,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate"
+	"github.com/nacos-tck/nacos-tck/internal/release/gate"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 func oracleWith(old baseline.Attempt) (*Oracle, *testcase.Case) {
@@ -45,4 +47,21 @@ func TestARunStopsWaitingOnlyForAWidespreadChange(t *testing.T) {
 
 	once := []AttemptResult{{Whole: common, Differs: true, IsWidespread: true}}
 	g.Expect(DecideCompared(oracle.Baseline, baseline.Case{}, once).Answers).To(ConsistOf(common))
+}
+
+func TestANewHeaderDecidesNoOtherDoubtAboutOldData(t *testing.T) {
+	timeline := func(header string) []baseline.Timeline {
+		a := baseline.Answer{Status: 200, Outcome: compare.Accepted, Header: map[string]string{"Content-Type": header}}
+		return []baseline.Timeline{{Spans: []baseline.Span{{Answer: a, Until: time.Minute}}}}
+	}
+	old := timeline("old")
+	file := baseline.New()
+	file.Add("read", baseline.Case{Attempts: []baseline.Attempt{old[0].End()}, Timelines: old})
+
+	for mustReach, undecided := range map[time.Duration]int{time.Minute: 0, time.Hour: 1} {
+		stage := AgedStage{MustReach: mustReach, Cases: []AgedCase{{ID: "read", IsWatched: true}}, Copies: []StageResult{{Timelines: timeline("new")}}}
+		var result reports.BaselineComparison
+		stage.Compare(file, &result)
+		NewWithT(t).Expect(result).To(And(HaveField("Differences", HaveLen(1)), HaveField("Undecided", undecided)))
+	}
 }

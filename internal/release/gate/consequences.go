@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/internal/lists"
+	"github.com/nacos-tck/nacos-tck/internal/release/gate/lists"
 )
 
 // A build loses the guard that has refused a write. The write then gets another status, and each later read shows other values, times
@@ -85,7 +85,9 @@ func (e *Entry) addConsequences() {
 		return
 	}
 
-	slices.SortStableFunc(consequences, bestExampleFirst)
+	slices.SortStableFunc(consequences, func(a, b *Member) int {
+		return cmp.Or(cmp.Compare(a.impact(), b.impact()), lists.FalseFirst(a.Answer.isTimeOrOrder(), b.Answer.isTimeOrOrder()), bestExampleFirst(a, b))
+	})
 	e.claims = append(e.claims, claimsOf(consequences)...)
 	e.Impact = min(e.Impact, consequences[0].impact())
 }
