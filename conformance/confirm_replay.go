@@ -76,7 +76,9 @@ func (s *side) replay(ctx context.Context, first, second suspect.Round) repetiti
 		_, isInSecond := second.Cases[result.Check]
 		return !isInSecond
 	})
-	r.results = append(s.record(ctx, second, nil).results, ofFirst)
+
+	r = s.record(ctx, second, nil)
+	r.results = append(r.results, ofFirst)
 	return r
 }
 

@@ -4,16 +4,26 @@ import "github.com/nacos-tck/nacos-tck/internal/release/gate"
 
 // The types of the gate that logs and reports store. docs/schema/report.schema.json describes their fields.
 type (
-	Replacement    = gate.Replacement
-	Difference     = gate.Difference
+	// Replacement is a header or a property with its old and its new value.
+	Replacement = gate.Replacement
+	// Difference is what a server does differently than the baseline.
+	Difference = gate.Difference
+	// DifferenceKind says whether a difference can break clients.
 	DifferenceKind = gate.DifferenceKind
-	AnswerChange   = gate.AnswerChange
-	AnswerSide     = gate.AnswerSide
-	AnswerPart     = gate.AnswerPart
-	AnswerClass    = gate.AnswerClass
-	Attempts       = gate.Attempts
-	Frequency      = gate.Frequency
-	Acceptance     = gate.Acceptance
+	// AnswerChange has the facts of a changed answer.
+	AnswerChange = gate.AnswerChange
+	// AnswerSide is what one of two runs has answered.
+	AnswerSide = gate.AnswerSide
+	// AnswerPart is the part of an answer that has changed.
+	AnswerPart = gate.AnswerPart
+	// AnswerClass says whether a request has worked, and why not.
+	AnswerClass = gate.AnswerClass
+	// Attempts says how the attempts at a case show a difference.
+	Attempts = gate.Attempts
+	// Frequency says in how many of some attempts something has shown.
+	Frequency = gate.Frequency
+	// Acceptance names a difference that does not fail a run.
+	Acceptance = gate.Acceptance
 )
 
 // The values of DifferenceKind.

@@ -134,7 +134,7 @@ func photograph(t *testing.T, address, name string) {
 
 	size := "1200,760"
 	if name == "changes" { // the first screen of the README also needs room for its commands
-		size = "1000,436"
+		size = "1000,460"
 	}
 
 	args := []string{"--headless", "--hide-scrollbars", "--window-size=" + size, "--user-data-dir=" + t.TempDir(), "--screenshot=" + image}

@@ -22,7 +22,7 @@ func explain(all []*Member) {
 	explainByFirstOutcome(all)
 	explainByOtherCases(all)
 	explainErrorCounts(all)
-	explainWording(lists.Filter(all, func(d *Member) bool { return d.isWidespread && d.leader == nil }))
+	explainWording(all)
 }
 
 // unexplained returns the changed answers that follow no other difference so far. It leaves out widespread changes, which

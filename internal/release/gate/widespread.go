@@ -65,8 +65,13 @@ func (w Widespread) Has(d Difference) bool {
 
 // explainWording joins the error answers to the entry of a widespread header. There the header counts as a wording, which would give a
 // second entry with the same title.
-func explainWording(widespread []*Member) {
-	for _, alike := range lists.GroupBy(widespread, func(d *Member) string { return d.Answer.Property }) {
+func explainWording(all []*Member) {
+	widespread := lists.Filter(all, func(d *Member) bool {
+		isOnlyHeader := len(d.Replacements) == 1 && d.answer().Property == ContentType // a narrow selection has too few routes
+		return d.leader == nil && (d.isWidespread || isOnlyHeader)
+	})
+
+	for _, alike := range lists.GroupBy(widespread, func(d *Member) string { return d.answer().Property }) {
 		at := slices.IndexFunc(alike, func(d *Member) bool { return d.Kind == ChangedBehaviour })
 		for _, d := range alike {
 			if at >= 0 && d.Kind == NewWording && !d.Fails {
