@@ -49,12 +49,23 @@ func (t Timeline) Reaches(age time.Duration) bool {
 
 // EndsAlike reports whether a timeline ends as the baseline does, or one of them ends with an earlier answer of the other.
 func (f *File) EndsAlike(old Case, now Timeline) bool {
+	return f.endsWith(old, now, func(changes []Change) bool { return len(changes) == 0 })
+}
+
+// HasSameData reports whether a timeline and its changes differ from the baseline at most in the form of the answers, such as a header.
+func (f *File) HasSameData(old Case, now Timeline, changes []TimedChange) bool {
+	areOfForm := func(all []Change) bool { return len(all) == 0 || len(Replacements(all)) > 0 }
+	isOfData := func(timed TimedChange) bool { return !areOfForm([]Change{timed.Change}) }
+	return !slices.ContainsFunc(changes, isOfData) && f.endsWith(old, now, areOfForm)
+}
+
+func (f *File) endsWith(old Case, now Timeline, areAllowed func([]Change) bool) bool {
 	if len(now.Spans) == 0 {
 		return false
 	}
 
-	isOldEnd := func(s Span) bool { return len(withoutChance(f.Changes(old, []Attempt{{Answer: s.Answer}}))) == 0 }
-	isNewEnd := func(s Span) bool { return len(f.betweenSpans(s, now.Spans[len(now.Spans)-1])) == 0 }
+	isOldEnd := func(s Span) bool { return areAllowed(withoutChance(f.Changes(old, []Attempt{{Answer: s.Answer}}))) }
+	isNewEnd := func(s Span) bool { return areAllowed(f.betweenSpans(s, now.Spans[len(now.Spans)-1])) }
 	hasNewEnd := func(t Timeline) bool { return slices.ContainsFunc(t.Spans, isNewEnd) }
 	return slices.ContainsFunc(now.Spans, isOldEnd) || slices.ContainsFunc(old.Timelines, hasNewEnd)
 }

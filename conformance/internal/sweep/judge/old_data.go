@@ -59,7 +59,7 @@ func (s AgedStage) Compare(file *baseline.File, result *reports.BaselineComparis
 			changes := file.ChangesOverTime(old, timeline)
 			lacksEnd := read.IsWatched && !timeline.Reaches(s.MustReach)
 			isAlike = isAlike || (len(changes) == 0 && !lacksEnd && file.EndsAlike(old, timeline))
-			hasOtherForm = hasOtherForm || (!lacksEnd && areOfForm(changes))
+			hasOtherForm = hasOtherForm || (!lacksEnd && file.HasSameData(old, timeline, changes))
 			if c.Doubt == "" {
 				hasChanges = hasChanges || len(changes) > 0
 				byCopy[n] = append(byCopy[n], s.differences(file, c, read, changes)...)
@@ -94,15 +94,6 @@ func (s AgedStage) Compare(file *baseline.File, result *reports.BaselineComparis
 	default:
 		result.Undecided += undecided // the other reads are too rare to doubt a check, and count as not compared
 	}
-}
-
-// areOfForm reports whether there are changes, and none is about a status or data.
-func areOfForm(changes []baseline.TimedChange) bool {
-	var all []baseline.Change
-	for _, timed := range changes {
-		all = append(all, timed.Change)
-	}
-	return len(baseline.Replacements(all)) > 0
 }
 
 // withCommonCause returns the differences of the first copy whose causes all copies have. Only the first of a cause keeps its set-up.

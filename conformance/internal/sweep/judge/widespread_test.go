@@ -58,6 +58,9 @@ func TestANewHeaderDecidesNoOtherDoubtAboutOldData(t *testing.T) {
 	file := baseline.New()
 	file.Add("read", baseline.Case{Attempts: []baseline.Attempt{old[0].End()}, Timelines: old})
 
+	// A span can be too short for a change, and then only its end is compared.
+	NewWithT(t).Expect(file.HasSameData(file.Cases["read"], timeline("new")[0], nil)).To(BeTrue())
+
 	for mustReach, undecided := range map[time.Duration]int{time.Minute: 0, time.Hour: 1} {
 		stage := AgedStage{MustReach: mustReach, Cases: []AgedCase{{ID: "read", IsWatched: true}}, Copies: []StageResult{{Timelines: timeline("new")}}}
 		var result reports.BaselineComparison
