@@ -122,7 +122,7 @@ func (c *confirmation) lostWays(ctx context.Context) (changes []reports.Differen
 		again := w.findAndCleanUp(ctx, s)
 		lost = slices.DeleteFunc(lost, func(way api.Way) bool {
 			if s == c.oldSide {
-				return again.Problem(way.Task, way.Name) != ""
+				return again.Problem(way.Task, way.Name) != "" || slices.Contains(w.options.Lost(w.used, again), way)
 			}
 			return again.Works(way.Task, way.Name)
 		})
