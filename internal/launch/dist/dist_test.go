@@ -171,3 +171,24 @@ func TestTheConsoleStartsUnlessTheUserDecidesAboutIt(t *testing.T) {
 		NewWithT(t).Expect(args).To(test.args, name)
 	}
 }
+
+func TestTheCopilotAsksItsOwnNode(t *testing.T) {
+	place := process.Place{Address: netip.MustParseAddrPort("127.0.0.1:20001")}
+	chosen := newRelease(t, "3.2.2").properties(place, Settings{})
+	NewWithT(t).Expect(chosen).To(HaveKeyWithValue("nacos.copilot.config.serverAddr", "127.0.0.1:20001"))
+}
+
+func TestCheckFindsWhatWouldFailAStart(t *testing.T) {
+	g := NewWithT(t)
+	d := newRelease(t, "3.2.2")
+	g.Expect(d.Check(t.Context(), javaHome(t, "17.0.1"))).To(Succeed())
+	g.Expect(d.Check(t.Context(), javaHome(t, "11.0.1"))).To(MatchError(ContainSubstring("17")))
+
+	jar, err := os.ReadFile(d.jar())
+	g.Expect(err).To(Succeed())
+
+	const beforeChecksum = "PK\x07\x08"
+	jar[strings.LastIndex(string(jar), beforeChecksum)+len(beforeChecksum)]++
+	write(t, d.jar(), string(jar))
+	g.Expect(d.Check(t.Context(), javaHome(t, "17.0.1"))).To(MatchError(ContainSubstring("found a damaged")))
+}

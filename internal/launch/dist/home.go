@@ -127,6 +127,10 @@ func (d *Distribution) properties(p process.Place, s Settings) map[string]string
 		contextPath = "nacos.server.contextPath"
 		headerSize = "server.max-http-request-header-size"
 		set("false", "nacos.plugin.ai-pipeline.enabled") // a pipeline would run a program for each item that the sweep submits
+
+		// By default the console asks 127.0.0.1:8848 for these settings, where the user's own Nacos may listen.
+		// Source: nacos 3.3.0-SNAPSHOT copilot/config/CopilotConfigStorage.java
+		set(p.Address.String(), "nacos.copilot.config.serverAddr")
 	}
 	set(strconv.Itoa(int(p.Address.Port())), port)
 	set(s.ContextPath, contextPath)

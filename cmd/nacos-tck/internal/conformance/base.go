@@ -60,13 +60,31 @@ func (f *conformanceFlags) completeTargets(c *cobra.Command) error {
 	return cmp.Or(f.tested.Complete(), f.old.Complete())
 }
 
-// testBase tests the old build, and returns its answers. With --out, its results stay in baseDir.
-func (f *conformanceFlags) testBase(c *cobra.Command, o conformance.Options, needs target.Options) (*conformance.Baseline, error) {
-	// The new build is opened only after the baseline, which takes minutes.
-	if _, err := os.Stat(f.tested.Dist); f.tested.Dist != "" && err != nil {
-		return nil, exit.Usage("--dist: expected the folder, .zip or .tar.gz of a Nacos release: %w", err)
+// checkLateBuild checks the files of the build that starts only after a run of minutes: the old build if a baseline is stored, and
+// otherwise the new build.
+func (f *conformanceFlags) checkLateBuild(ctx context.Context) error {
+	if f.old == nil {
+		return nil
 	}
 
+	flag := "--base"
+	late := f.old.Spec
+	if f.baseline == "" {
+		flag = "the new build"
+		late = f.tested.Spec
+	}
+	if f.baseline == "" && late.Dist != "" {
+		flag = "--dist"
+	}
+
+	if err := late.CheckFiles(ctx); err != nil {
+		return cli.Explain(ctx, fmt.Errorf("%s: %w", flag, err))
+	}
+	return nil
+}
+
+// testBase tests the old build, and returns its answers. With --out, its results stay in baseDir.
+func (f *conformanceFlags) testBase(c *cobra.Command, o conformance.Options, needs target.Options) (*conformance.Baseline, error) {
 	if f.Out != "" {
 		needs.LogDir = filepath.Join(f.Out, baseDir)
 		if err := createBaseDir(needs.LogDir); err != nil {

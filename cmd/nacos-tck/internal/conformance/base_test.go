@@ -2,12 +2,16 @@ package conformance
 
 import (
 	"io"
+	"os"
+	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
@@ -59,6 +63,26 @@ func TestOnlyABuildThatStartsEmptyIsTestedAgainAfterACrash(t *testing.T) {
 		}
 		if slices.Contains(found, !test.isExcused) {
 			t.Errorf("%+v: expected %t each time, found %v", test.spec, test.isExcused, found)
+		}
+	}
+}
+
+func TestTheBuildThatStartsLateIsCheckedFirst(t *testing.T) {
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	damaged := cli.TargetFlags{Spec: target.Spec{Dist: filepath.Join(t.TempDir(), "cut.zip")}}
+	if err := os.WriteFile(damaged.Dist, []byte("PK"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	noTables := cli.TargetFlags{Spec: target.Spec{Process: "serve {port} {db-url}", MySQL: target.StartMySQL, MySQLSchema: "missing.sql"}}
+	for says, f := range map[string]*conformanceFlags{
+		"--dist: ":    {tested: damaged, old: &cli.TargetFlags{}},
+		"--base: ":    {old: &damaged, baseline: "stored"},
+		"missing.sql": {tested: noTables, old: &cli.TargetFlags{}},
+	} {
+		err := f.checkLateBuild(t.Context())
+		if exit.Code(err) != reports.ExitUsage || !strings.Contains(err.Error(), says) {
+			t.Errorf("expected a usage error with %q, found %v", says, err)
 		}
 	}
 }

@@ -143,6 +143,9 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 	if f.target.InCluster {
 		return f.RunInPod(c, &f.tested, "conformance")
 	}
+	if err := f.checkLateBuild(c.Context()); err != nil {
+		return err
+	}
 
 	needs := target.Options{Unsupported: known.DeclaresUnsupported(), LogDir: f.Out, Console: f.console == ""}
 	o := conformance.Options{
