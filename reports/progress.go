@@ -45,7 +45,19 @@ func (p *Progress) Repeating(checks int, purpose string) {
 }
 
 // Restarting prints why a server is started again.
-func (p *Progress) Restarting(reason string) {
+func (p *Progress) Restarting(reason string) { p.interrupt("starting a server again: " + reason) }
+
+// NotStarted prints why a further server has not started, and how much of the run it would have got.
+func (p *Progress) NotStarted(scenarios, cases int, reason string) {
+	lost := number(scenarios, "scenario")
+	if cases > 0 {
+		lost += " with " + number(cases, "case")
+	}
+	p.interrupt("warning: a server has not started, so " + lost + " cannot run: " + reason)
+}
+
+// interrupt prints a line that stays.
+func (p *Progress) interrupt(text string) {
 	clearLine := ""
 	if p.terminal {
 		clearLine = "\r\x1b[K"
@@ -53,7 +65,7 @@ func (p *Progress) Restarting(reason string) {
 
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	fmt.Fprintf(p.out, "%s%3.0fs  starting a server again: %s\n", clearLine, time.Since(p.start).Seconds(), plaintext.Line(reason))
+	fmt.Fprintf(p.out, "%s%3.0fs  %s\n", clearLine, time.Since(p.start).Seconds(), plaintext.Line(text))
 }
 
 // RunStarted prints the plan and starts the display.
@@ -142,7 +154,7 @@ func (p *Progress) show() {
 		case now := <-ticker.C:
 			line := p.line(now)
 
-			p.mu.Lock() // Restarting writes too
+			p.mu.Lock() // interrupt writes too
 			fmt.Fprint(p.out, before+line+after)
 			p.mu.Unlock()
 		}

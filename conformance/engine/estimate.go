@@ -17,6 +17,8 @@ type scenarioState struct {
 	started, ended time.Duration
 	hasEnded       bool
 	sentCases      int
+	// addedCases are the cases of Recorder.ExpectCases.
+	addedCases int
 }
 
 // estimator calculates the rest of a run from its plan and the measured pace.
@@ -26,6 +28,13 @@ type estimator[E any] struct {
 	cases  map[string]int
 	states map[string]scenarioState
 	now    time.Duration
+	// samples has the progress of each second since the first case.
+	samples []progressSample
+}
+
+type progressSample struct {
+	at   time.Duration
+	sent int
 }
 
 // estimator returns the estimator of a run that has not begun.
@@ -52,12 +61,26 @@ func (e estimator[E]) unsentCases(scenario string) int {
 	if e.states[scenario].hasEnded {
 		return 0
 	}
-	return max(0, e.cases[scenario]-e.states[scenario].sentCases)
+	return max(0, e.cases[scenario]+e.states[scenario].addedCases-e.states[scenario].sentCases)
 }
 
-// timePerCase returns the pace of all targets together. The planned pace counts like a quarter of all cases, because the first cases
-// are slow: they wait for their data, on a cold server.
+// timePerCase returns the pace for the rest. It follows the last quarter of the run, because repetitions and cases that run alone come
+// last, and are far slower. The mean pace counts like a tenth of the rest, so that a short stall does not multiply the estimate.
 func (e estimator[E]) timePerCase() time.Duration {
+	mean := e.meanTimePerCase()
+	if len(e.samples) == 0 {
+		return mean
+	}
+
+	since := e.samples[len(e.samples)*3/4]
+	sent, unsent := e.countCases()
+	assumed := 1 + unsent/10
+	return (e.now - since.at + time.Duration(assumed)*mean) / time.Duration(sent-since.sent+assumed)
+}
+
+// meanTimePerCase returns the pace of all targets together. The planned pace counts like a quarter of all cases, because the first cases
+// are slow: they wait for their data, on a cold server.
+func (e estimator[E]) meanTimePerCase() time.Duration {
 	first, last := e.now, time.Duration(0)
 	for id := range e.cases {
 		state, hasStarted := e.states[id]
@@ -159,6 +182,10 @@ func (r *run[E]) reportProgress(recording context.Context) {
 
 		e.now = time.Since(r.start)
 		sent, unsent := e.countCases()
+		if sent > 0 {
+			e.samples = append(e.samples, progressSample{e.now, sent})
+		}
+
 		r.observe(func(Observer) { observer.Advanced(sent, sent+unsent, e.left()) })
 	}
 }

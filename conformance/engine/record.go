@@ -159,6 +159,7 @@ func (r serverRun[E]) recordScenario(ctx context.Context, t Scenario[E]) (err er
 	defer cancel()
 	rec := NewRecorder(t.ID, r.start, func(e reports.Event) { r.write(e) })
 	rec.countCase = func() { r.noteState(t.ID, func(s *scenarioState) { s.sentCases++ }) }
+	rec.expectCases = func(count int) { r.noteState(t.ID, func(s *scenarioState) { s.addedCases += count }) }
 	err = t.Run(ctx, env, rec)
 	if ctx.Err() != nil {
 		err = context.Cause(ctx)

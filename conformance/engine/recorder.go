@@ -17,8 +17,9 @@ type Recorder struct {
 	timeline string
 	start    time.Time // of the run; its monotonic clock is the clock of the log
 	emit     func(reports.Event)
-	// countCase is nil outside a run.
-	countCase func()
+	// countCase and expectCases are nil outside a run.
+	countCase   func()
+	expectCases func(int)
 
 	mu     sync.Mutex
 	seq    int
@@ -87,6 +88,13 @@ func (r *Recorder) Mark(name string) {
 func (r *Recorder) CountCase() {
 	if r.countCase != nil {
 		r.countCase()
+	}
+}
+
+// ExpectCases adds cases that Scenario.Cases could not foresee, such as repetitions, to the total and to the estimate of the time.
+func (r *Recorder) ExpectCases(count int) {
+	if r.expectCases != nil {
+		r.expectCases(count)
 	}
 }
 

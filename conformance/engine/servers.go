@@ -130,10 +130,36 @@ func (r *run[E]) recordOnFurther(ctx context.Context, phases [][]Scenario[E], st
 	}
 
 	close(started)
+	if ctx.Err() == nil {
+		r.reportFailedStart(phases, err)
+	}
+
 	further.env = unavailable[E]{r.Environment, err}
 	for _, t := range slices.Concat(phases...) {
 		further.runScenario(ctx, t)
 	}
+}
+
+// StartObserver is an Observer that learns at once that a further target has not started, and what the run therefore leaves out.
+type StartObserver interface {
+	NotStarted(scenarios, cases int, reason string)
+}
+
+func (r *run[E]) reportFailedStart(phases [][]Scenario[E], err error) {
+	observer, isInterested := r.Observer.(StartObserver)
+	if !isInterested {
+		return
+	}
+
+	scenarios := slices.Concat(phases...)
+	cases := 0
+	for _, t := range scenarios {
+		if t.Cases != nil {
+			cases += t.Cases()
+		}
+	}
+
+	r.observe(func(Observer) { observer.NotStarted(len(scenarios), cases, err.Error()) })
 }
 
 // withServer is ServerStarter.WithServer for any environment.

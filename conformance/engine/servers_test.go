@@ -3,6 +3,7 @@ package engine_test
 import (
 	"context"
 	"errors"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -183,4 +184,47 @@ func TestAScenarioThatTheLoadSpoilsTwiceIsRecordedAfterIt(t *testing.T) {
 		NewWithT(t).Expect(result(log, "rule.a.timed.v1").Verdict).To(Equal(want))
 		NewWithT(t).Expect(log.Ends).To(ContainElement(HaveField("Timeline", "a.timed#3")))
 	}
+}
+
+func TestTheEstimateIncludesSlowRepetitions(t *testing.T) {
+	load := needing(engine.NeedsCPU, lasting("a.load", time.Second))
+	load.Waiting = time.Hour
+	load.Cases = func() int { return 1000 }
+	load.Run = func(_ context.Context, _ string, rec *engine.Recorder) error {
+		send := func(cases int, pace time.Duration) {
+			for range cases {
+				time.Sleep(pace)
+				rec.CountCase()
+			}
+		}
+
+		send(1000, 100*time.Millisecond)
+		rec.ExpectCases(600)
+		send(600, 2*time.Second)
+		return nil
+	}
+
+	var e estimates
+	log := runGate(t, 1, &e, load)
+
+	half := log.End.Lasted / 2
+	NewWithT(t).Expect(e.left[half/time.Second]).To(BeNumerically("~", half, half/4))
+}
+
+func TestAServerThatDoesNotStartIsReportedAtOnce(t *testing.T) {
+	load := onServer("broken", lasting("a.load", time.Second))
+	load.Cases = func() int { return 700 }
+
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		plan, err := engine.NewPlan([]suite{alone(lasting("a.first", time.Minute), load)}, engine.Options{})
+		g.Expect(err).To(Succeed())
+
+		var out strings.Builder
+		env := &starter{places: make(chan struct{}, 1)}
+		_, err = engine.Run(t.Context(), engine.Session[string]{Plan: plan, Environment: env, Observer: reports.NewProgress(&out, false)})
+
+		g.Expect(err).To(Succeed())
+		g.Expect(out.String()).To(ContainSubstring(" 5s  warning: a server has not started, so 1 scenario with 700 cases cannot run: it does not start"))
+	})
 }
