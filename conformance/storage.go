@@ -15,7 +15,7 @@ const noStorage = "the check restarts a server that stores data: use --process w
 
 // needsStorage reports whether a scenario restarts a server and looks for its data.
 func needsStorage(scenario string) bool {
-	return slices.Contains([]string{redo.StoredData, config.StoredData, sweep.RestartScenario, sweep.RestartedDataScenario}, scenario)
+	return slices.Contains([]string{redo.StoredData, config.StoredData, sweep.RestartScenario, sweep.RestartedDataScenario, sweep.InputsScenario}, scenario)
 }
 
 // hasStorage reports whether the source has a server with a data directory, or can start one.

@@ -52,6 +52,8 @@ const (
 
 var configSearches = whole(`search-(configs|contents)`)
 
+var maskConditions = replacing(`Parameter conditions .* not met`, "{conditions in the order of reflection}")
+
 // masks is the table of all masks. The first mask that applies to a property replaces its value. Other actions run in the order of the rows.
 //
 // Stored baselines depend on the rows of their edition. So never edit a released row: end it with until, and add a row with since.
@@ -221,8 +223,13 @@ var masks = []*mask{
 	},
 	{
 		name: "parameter-conditions", releases: allReleases,
-		part:   replacing(`Parameter conditions .* not met`, "{conditions in the order of reflection}"),
+		part:   maskConditions,
 		reason: "Spring lists the handlers of a path in an order that differs with each start.",
+	},
+	{
+		name: "parameter-conditions-without-digits", releases: allReleases, since: edition4, when: isError,
+		text:   func(_ *masker, text string) string { return maskConditions(text) },
+		reason: "The masks for parts apply only to texts with a digit, and most conditions have none.",
 	},
 	{
 		name: "object-identities", releases: allReleases, part: replacing(`@[0-9a-f]{5,8}\b|\b0x[0-9a-f]{8,}|\(conn=\d+\)`, "{object}"),

@@ -138,6 +138,10 @@ func examplesOfMasks() map[string]example {
 		"class-loader":         part("loader org.springframework.boot.loader.LaunchedURLClassLoader @1a2b3c4d", "loader 'app'"),
 		"restored-status":      {body: `{"overriddenServerStatus":$}`, old: "null", hidden: `""`, shown: `"UP"`},
 
+		"parameter-conditions-without-digits": {
+			body: "Parameter conditions $", old: "a OR b not met for c", hidden: "b OR a not met for c", shown: "a OR b not met for d", status: 400,
+		},
+
 		"order-about-server":                    order(server, Rules{}),
 		"order-with-other-settings":             order(Reader{HasOtherSettings: true}, Rules{}),
 		"order-of-accounts-and-namespaces":      order(Reader{Route: "list-roles.v3"}, Rules{}),

@@ -106,7 +106,7 @@ func (r Reader) decode(body string, rows maskList) any {
 
 	body = r.Names.Replace(body)
 	if !json.Valid([]byte(body)) {
-		return compare.Decode(body)[compare.WholeBody]
+		return compare.Decode(r.readable(body))[compare.WholeBody]
 	}
 	return decodeJSON(body)
 }
@@ -123,7 +123,7 @@ func (r Reader) decodeFiles(files map[string]string, rows maskList) map[string]a
 	decoded := map[string]any{}
 	for name, content := range files {
 		name = r.Names.Replace(name)
-		content = r.Names.Replace(content)
+		content = r.readable(r.Names.Replace(content))
 		isOwn := mentionsAttempt(name) || r.IsUnrecorded || (r.Entries == AllEntries && !strings.HasPrefix(name, ".meta"))
 
 		switch {

@@ -9,6 +9,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -29,6 +30,10 @@ type Area struct {
 	// Stored has the kinds of items that outlast restarts, each with its state and its reads.
 	Stored map[string]Situation `yaml:"stored"`
 	Races  []Race               `yaml:"races"`
+	// Item, unless nil, shares its name with the items of other areas in some cases.
+	Item *Item `yaml:"item"`
+	// Restarted has further cases whose reads come before and after a restart, by name.
+	Restarted map[string]Writes `yaml:"restarted"`
 	// DefaultNamespace is how clients name the default namespace, nil in an area without namespaces.
 	DefaultNamespace *string `yaml:"defaultNamespace"`
 	// Changes are steps after which each read is sent once more, by their description: "an update".
@@ -69,6 +74,11 @@ type Parameter struct {
 	As map[string]string `yaml:"as"`
 	// Kind adds the values of an entry of kinds.yaml.
 	Kind string `yaml:"kind"`
+	// Class adds generated values, in the operations that have ReadBack.
+	Class Class `yaml:"class"`
+	// MostFiles and MostBytes are the limits of an unpacked archive, 0 for none.
+	MostFiles int `yaml:"mostFiles"`
+	MostBytes int `yaml:"mostBytes"`
 	// Ordinary is nil for a parameter that the ordinary request leaves out.
 	Ordinary *string `yaml:"ordinary"`
 	// Limit is the greatest length, 0 for none.
@@ -102,6 +112,8 @@ type Operation struct {
 	Lasts bool `yaml:"lasts"`
 	// Cases are the situations that no parameter describes, by name.
 	Cases map[string]Situation `yaml:"cases"`
+	// ReadBack, unless nil, gives the operation the generated values of its inputs. Its reads come before and after a restart.
+	ReadBack *Situation `yaml:"readBack"`
 	// Yields has the variables that get a property of the answer, if the operation is a step of a state. A template can name the
 	// property, and the state then needs it.
 	Yields map[string]string `yaml:"yields"`
@@ -119,6 +131,8 @@ type Operation struct {
 	ChangesServer bool `yaml:"changesServer"`
 	// OfInstances is true for a read whose answer does not depend on the settings of a service, nor on empty services.
 	OfInstances bool `yaml:"ofInstances"`
+	// GivesUpAfter is the time after which Nacos stops collecting the data for a read, and answers with success all the same.
+	GivesUpAfter time.Duration `yaml:"givesUpAfter"`
 	// IsCounted is true for a read that the server later counts in the item, as a download. Other reads then get other items.
 	IsCounted bool `yaml:"isCounted"`
 
@@ -144,6 +158,22 @@ type Situation struct {
 	BuiltIn bool `yaml:"builtIn"`
 	// NoUndo is true if the undo of the operation would delete that item.
 	NoUndo bool `yaml:"noUndo"`
+}
+
+// Item is the main kind of data of an area.
+type Item struct {
+	// Name is the key of the parameter that names it, and Given the state that creates it.
+	Name     string   `yaml:"name"`
+	Given    string   `yaml:"given"`
+	Reads    []string `yaml:"reads"`
+	Deletion string   `yaml:"deletion"`
+}
+
+// Writes is a case that is about the last of its steps. With has the variables of all steps and reads.
+type Writes struct {
+	With  string   `yaml:"with"`
+	Steps []string `yaml:"steps"`
+	Reads []string `yaml:"reads"`
 }
 
 // Race has steps that conflict. Every two of them are sent at the same moment.

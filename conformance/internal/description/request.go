@@ -1,9 +1,7 @@
 package description
 
 import (
-	"archive/zip"
 	"encoding/json"
-	"fmt"
 	"maps"
 	"net/http"
 	"net/url"
@@ -157,22 +155,6 @@ func (r Request) HTTP() wire.HTTPRequest {
 		return encoded.InForm().HTTPRequest
 	}
 	return encoded.HTTPRequest
-}
-
-// archive returns the ZIP file for "name|content|name|content". Any other text is no archive, and stays as it is.
-func archive(text string) string {
-	if strings.Count(text, "|")%2 == 0 {
-		return text
-	}
-
-	var zipped strings.Builder // writes to it cannot fail
-	w := zip.NewWriter(&zipped)
-	for entry := range slices.Chunk(strings.Split(text, "|"), 2) {
-		file, _ := w.Create(entry[0])
-		fmt.Fprint(file, entry[1])
-	}
-	_ = w.Close()
-	return zipped.String()
 }
 
 // Payload returns the body of a gRPC request. A name with a dot is a property of an inner object.

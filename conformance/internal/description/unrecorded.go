@@ -50,8 +50,15 @@ func (a *Area) RouteOfStep(name string) *Route {
 
 // Neighbours returns the routes that the cases of a route can send.
 func (r *Route) Neighbours() []*Route {
-	if r.Area.IsUnrecorded {
-		return slices.Concat(r.Area.Routes(), Load().Routes)
+	if !r.Area.IsUnrecorded {
+		return Load().Routes
 	}
-	return Load().Routes
+
+	all := slices.Concat(r.Area.Routes(), Load().Routes)
+	for _, other := range LoadUnrecorded() {
+		if other != r.Area && other.Item != nil && r.Area.Item != nil {
+			all = append(all, other.Routes()...)
+		}
+	}
+	return all
 }

@@ -105,6 +105,8 @@ type Sweep struct {
 	planned  map[string]bool
 	// unrecorded returns the cases of the unrecorded areas by check.
 	unrecorded func() map[string][]*testcase.Case
+	// inputs returns the cases of InputsScenario by check.
+	inputs func() map[string][]*testcase.Case
 	// declared returns the routes in the jars, or nil.
 	declared func() (*routes.List, error)
 	// intercept lets the generated mutants change requests and answers.
@@ -135,6 +137,7 @@ func newSweep(o Options, standard *judge.Standard) *Sweep {
 	s := &Sweep{options: o, line: standard.Line, standard: standard, deployment: d, oracle: oracle}
 	s.declared = sync.OnceValues(o.readRoutes)
 	s.unrecorded = sync.OnceValue(s.newUnrecordedCases)
+	s.inputs = sync.OnceValue(s.newInputCases)
 	return s
 }
 
@@ -171,7 +174,7 @@ func (s *Sweep) casesOf(check string) []*testcase.Case {
 	if check == testcase.EnoughRightsCheck || check == testcase.MissingRightCheck {
 		return s.rightsCases(check)
 	}
-	return slices.Concat(s.standard.ByCheck[check], s.standard.Unjudged()[check], s.unrecorded()[check])
+	return slices.Concat(s.standard.ByCheck[check], s.standard.Unjudged()[check], s.unrecorded()[check], s.inputs()[check])
 }
 
 // Select limits the scenarios to the cases of the checks that a plan runs.
@@ -201,7 +204,7 @@ func (s *Sweep) addBlankUsers() {
 		example := &testcase.Case{Route: r, Risk: testcase.SpoilsServer}
 		hasRun := s.options.Baseline == nil || s.options.Baseline.Verdicts[example.Check()] != ""
 
-		for _, c := range testcase.InPhases(s.casesOf(example.Check()))[0] {
+		for _, c := range testcase.InPhases(s.casesOf(example.Check()), false)[0] {
 			if hasRun && !slices.Contains(s.selected[scenario], c) {
 				s.selected[scenario] = append(s.selected[scenario], c)
 			}
@@ -236,6 +239,7 @@ func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 	for _, a := range slices.Backward(areas) {
 		suite.Scenarios = append(suite.Scenarios, s.scenario(a, testcase.SpoilsServer))
 	}
+	suite.Scenarios = append(suite.Scenarios, s.inputsScenario())
 
 	for _, r := range description.Load().Routes {
 		for _, example := range testcase.ExamplesOf(r) {
@@ -251,6 +255,7 @@ func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 	suite.Checks = append(suite.Checks, s.logChecks()...)
 	suite.Checks = append(suite.Checks, s.oldDataChecks()...)
 	suite.Checks = append(suite.Checks, s.unrecordedChecks()...)
+	suite.Checks = append(suite.Checks, s.inputChecks()...)
 	return suite
 }
 

@@ -1,7 +1,7 @@
 inDatabase: true
 
 parameters:
-  username: {names: true, ordinary: "tck-u_{id}", valid: [$@a.b], unusual: ["$'", $%, $中, <50>]}
+  username: {class: name, names: true, ordinary: "tck-u_{id}", valid: [$@a.b], unusual: ["$'", $%, $中, <50>]}
   password: {ordinary: "{secret}", valid: ["$ +&=%41中", <72>], invalid: [<73>], malformed: [<absent>]}
   newPassword: {ordinary: "{secret}-new", valid: ["$ +&=%41中", <72>], invalid: [<73>], malformed: [<absent>]}
   triedUser: {as: {all: username}, ordinary: "{username}", malformed: [<absent>, ""]}
@@ -59,6 +59,7 @@ operations:
     routes: {v1: POST /v1/auth/users, v1-short: POST /v1/auth, v3: POST /v3/auth/user}
     parameters: [username, password]
     reads: [reload, list-users, login]
+    readBack: {reads: [list-users]}
     undo: [delete-user]
     cases:
       again: {given: user, with: "password={secret}-new"}
@@ -201,3 +202,6 @@ operations:
 
 stored:
   account: {given: account, reads: [list-users, list-roles, list-permissions]}
+
+restarted:
+  with a blank name that no user has: {steps: ["create-user username={blank}"]}

@@ -2,12 +2,12 @@ inDatabase: true
 defaultNamespace: ""
 
 parameters:
-  namespace: {as: {all: namespaceId, v1: tenant, grpc: tenant}, kind: name, names: true, ordinary: "tck-sweep_{space}", limit: 64, default: true}
-  group: {as: {v3: groupName, console: groupName}, kind: name, names: true, ordinary: "tck-g_{id}", valid: ["$.x:x"], limit: 128}
-  dataId: {kind: name, names: true, ordinary: "tck-c_{id}", valid: ["$.x:x", <200>], invalid: [<257>]}
-  content: {ordinary: "new=1", valid: [" a\r\n\tb+c&d=%41'\"\\ \n", 中文, "null", <70000>], invalid: [<absent>, "", " "]}
+  namespace: {class: name, as: {all: namespaceId, v1: tenant, grpc: tenant}, kind: name, names: true, ordinary: "tck-sweep_{space}", limit: 64, default: true}
+  group: {class: name, as: {v3: groupName, console: groupName}, kind: name, names: true, ordinary: "tck-g_{id}", valid: ["$.x:x"], limit: 128}
+  dataId: {class: name, kind: name, names: true, ordinary: "tck-c_{id}", valid: ["$.x:x", <200>], invalid: [<257>]}
+  content: {class: text, ordinary: "new=1", valid: [" a\r\n\tb+c&d=%41'\"\\ \n", 中文, "null", <70000>], invalid: [<absent>, "", " "]}
   type: {as: {grpc: additionMap.type}, kind: word, ordinary: properties, valid: [<absent>, yaml], unusual: [json, text]}
-  desc: {as: {grpc: additionMap.desc}, kind: text, ordinary: new, limit: 128}
+  desc: {class: text, as: {grpc: additionMap.desc}, kind: text, ordinary: new, limit: 128}
   appName: {as: {grpc: additionMap.appName}, ordinary: new-app, valid: [<absent>], unusual: ["", 中文, <128>]}
   tags:
     as: {all: configTags, v1: config_tags, grpc: additionMap.config_tags}
@@ -49,6 +49,7 @@ parameters:
   policy: {kind: word, ordinary: OVERWRITE, valid: [SKIP, ABORT, <absent>]}
   archive:
     as: {all: "file:"}
+    class: archive
     ordinary: "{group}/{dataId}|imported|.metadata.yml|metadata:\n- {dataId: {dataId}, group: {group}, type: yaml, appName: imported, desc: imported}"
     unusual:
       - "{group}/{dataId}|without metadata"
@@ -136,6 +137,7 @@ operations:
     parameters: [namespace, group, dataId, content, type, desc, appName, tags, use, effect, schema, srcUser, encryptedDataKey, casMd5, clientApp, forwardedFor]
     pairs: [type, desc, appName, tags]
     reads: &configReads [get-config, get-config-details]
+    readBack: {}
     undo: [delete-config]
     cases:
       again: {given: config}
@@ -243,6 +245,7 @@ operations:
     needs: namespace
     given: config
     reads: *configReads
+    readBack: {given: namespace}
     undo: [delete-config]
     cases:
       into an unknown namespace: &unknownNamespace {with: "namespace=tck-sweep-{space}"}
@@ -402,11 +405,13 @@ operations:
     access: read
     routes: {v1: GET /v1/cs/configs/listener, v3: GET /v3/admin/cs/config/listener, console: GET /v3/console/cs/config/listener}
     parameters: [namespace, group, dataId, aggregation]
+    givesUpAfter: 1s # Source: nacos 2.2.3 config/server/service/ConfigSubService.java, runCollectionJob
     given: listened
   - name: list-listened
     access: read
     routes: {v1: GET /v1/cs/listener, v3: GET /v3/admin/cs/listener, console: GET /v3/console/cs/config/listener/ip}
     parameters: [ip, namespace, all, aggregation]
+    givesUpAfter: 1s
     given: listened
     cases:
       of all namespaces: {with: namespace=<absent> all=true}
@@ -455,3 +460,5 @@ stored:
   configuration: {given: config, reads: [get-config, get-config-details, list-history]}
   beta: {given: beta, reads: [get-beta]}
   deletion: {given: deleted, reads: [get-config, list-history]}
+
+item: {name: dataId, given: config, reads: [get-config], deletion: delete-config}

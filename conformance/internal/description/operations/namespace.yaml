@@ -1,12 +1,12 @@
 inDatabase: true
 
 parameters:
-  namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-n_{id}", valid: [$-x, $_x], unusual: [$*, $%, "$'"], malformed: [""]}
+  namespace: {class: name, as: {all: namespaceId}, names: true, ordinary: "tck-n_{id}", valid: [$-x, $_x], unusual: [$*, $%, "$'"], malformed: [""]}
   # Without an id, Nacos would choose one that the run could not delete.
   newId: {as: {all: namespaceId, v1: customNamespaceId, console: customNamespaceId}, ordinary: "{namespace}"}
   name: {as: {all: namespaceName}, ordinary: "tck-new-{id}", valid: [$ 中文, "$'", <128>], invalid: [$@, $*], malformed: [<absent>, ""]}
   newName: {as: {all: namespaceName, v1: namespaceShowName}, ordinary: "tck-new-{id}", valid: [$ 中文, "$'", <128>], invalid: [$@, $*], malformed: [<absent>, ""]}
-  namespaceDesc: {kind: text, ordinary: new, valid: [<256>]}
+  namespaceDesc: {class: text, kind: text, ordinary: new, valid: [<256>]}
 
 states:
   namespace: [&old "create-namespace name=tck-old-{id} namespaceDesc=old"]
@@ -24,6 +24,7 @@ operations:
     routes: {v1: POST /v1/console/namespaces, v2: POST /v2/console/namespace, v3: POST /v3/admin/core/namespace, console: POST /v3/console/core/namespace}
     parameters: [newId, name, namespaceDesc]
     reads: [get-namespace]
+    readBack: {}
     undo: [delete-namespace]
     cases:
       again: {given: namespace}
@@ -77,3 +78,5 @@ races:
 
 stored:
   namespace: {given: namespace, reads: [get-namespace]}
+
+item: {name: namespace, given: namespace, reads: [get-namespace], deletion: delete-namespace}

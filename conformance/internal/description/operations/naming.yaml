@@ -1,11 +1,11 @@
 defaultNamespace: public
 
 parameters:
-  namespace: {as: {all: namespaceId, grpc: namespace}, kind: name, names: true, ordinary: "tck-sweep_{space}", limit: 64, valid: [public], default: true}
-  group: {as: {all: groupName}, kind: name, names: true, ordinary: "tck-g_{id}", limit: 128, default: true}
-  service: {as: {all: serviceName}, kind: name, names: true, ordinary: "tck-s_{id}", valid: ["$.x:x"], limit: 512}
+  namespace: {class: name, as: {all: namespaceId, grpc: namespace}, kind: name, names: true, ordinary: "tck-sweep_{space}", limit: 64, valid: [public], default: true}
+  group: {class: name, as: {all: groupName}, kind: name, names: true, ordinary: "tck-g_{id}", limit: 128, default: true}
+  service: {class: name, as: {all: serviceName}, kind: name, names: true, ordinary: "tck-s_{id}", valid: ["$.x:x"], limit: 512}
   groupedService: {as: {all: serviceName}, ordinary: "{group}@@{service}", malformed: [<absent>]}
-  cluster: {as: {all: clusterName, grpc: instance.clusterName}, names: true, ordinary: east, limit: 64, valid: [East, east-1], invalid: ["a,b"], default: true}
+  cluster: {class: name, as: {all: clusterName, grpc: instance.clusterName}, names: true, ordinary: east, limit: 64, valid: [East, east-1], invalid: ["a,b"], default: true}
   ip: {as: {grpc: instance.ip}, names: true, ordinary: "{address}", malformed: [<absent>, ""]}
   port: {as: {grpc: instance.port}, isJSON: true, names: true, ordinary: "11", valid: ["65535"], invalid: ["65536", "-1"], malformed: [<absent>, "", x]}
   ephemeral: {as: {grpc: instance.ephemeral}, isJSON: true, ordinary: "true"}
@@ -103,6 +103,7 @@ states:
     - update-cluster
     - pause
     - register ephemeral=false healthy=false weight=2
+  unchecked: [create-service serviceType=false protectThreshold=0, pause, update-cluster]
   updated: [register, register port=12, pause, update, update port=12]
   kept:
     - create-service serviceType=false
@@ -149,6 +150,7 @@ operations:
     parameters: [namespace, group, service, cluster, ip, port, ephemeral, weight, healthy, enabled, metadata, app, enable]
     pairs: [weight, healthy, enabled, metadata]
     reads: &instanceReads ["list-instances clusters={cluster}", get-instance]
+    readBack: {given: unchecked, with: ephemeral=false healthy=false, over: http, reads: [get-instance, get-service]}
     undo: &deregister [delete-service, deregister]
     cases:
       again: {given: instances, over: http}
@@ -477,3 +479,5 @@ races:
 stored:
   service: {given: kept, reads: [get-service]}
   instance: {given: kept, reads: [get-instance, get-instance port=12]}
+
+item: {name: service, given: persistent, reads: [get-instance], deletion: deregister ephemeral=false}

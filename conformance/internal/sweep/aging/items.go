@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
@@ -36,6 +37,8 @@ type Item struct {
 	// Given creates the item and all twins. Before follows for the item and the twins that are treated alike.
 	Given  []string `yaml:"given"`
 	Before []string `yaml:"before"`
+	// EarlierGiven, unless nil, replaces Given for a baseline of the releases up to 0.8.0.
+	EarlierGiven []string `yaml:"earlierGiven" json:"-"`
 	// Watched are the reads that are sent often, and for the twins too.
 	Watched []string `yaml:"watched"`
 	// Repeats are sent for the item every few seconds.
@@ -92,6 +95,17 @@ func (item *Item) Requirement() string { return item.Area + "." + item.scenario 
 
 // Check returns the id of the check of the item.
 func (item *Item) Check() string { return item.Requirement() + "." + item.Name }
+
+// under returns the item as a baseline with some rules has it.
+func (item *Item) under(rules baseline.Rules) *Item {
+	if item.EarlierGiven == nil || !rules.HasEarlierSetUps() {
+		return item
+	}
+
+	earlier := *item
+	earlier.Given = item.EarlierGiven
+	return &earlier
+}
 
 // checksum changes with the exported fields of the item. Baselines store it.
 func (item *Item) checksum() string {

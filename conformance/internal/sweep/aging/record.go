@@ -32,6 +32,7 @@ const (
 // oldGroups returns the copies for the planned checks of a scenario. The suffix follows the names of the items.
 func oldGroups(ctx context.Context, r *send.Run, rec *engine.Recorder, planned map[string]bool, scenario, suffix string) (groups []oldGroup) {
 	for _, item := range Items() {
+		item = item.under(r.Answers.Rules)
 		if item.scenario != scenario || !planned[item.Check()] || r.Deployment.LacksFeatureOf(AsCase(r.Line, item)) {
 			continue
 		}
@@ -83,7 +84,7 @@ func Record(ctx context.Context, r *send.Run, planned map[string]bool, rec *engi
 	beside.Go(func() { forEachCopy(ctx, connections, func(c *oldCopy) { c.age(ctx, nil) }) })
 
 	// The items of an area begin together, when the server has done most of its work. No cleaner limits the set-up of configurations.
-	awaitStorage(ctx, r)
+	r.AwaitStorage(ctx)
 	beside.Go(func() {
 		forEachCopy(ctx, configs, func(c *oldCopy) { c.createWithRetries(ctx) })
 		forEachCopy(ctx, configs, func(c *oldCopy) { c.age(ctx, nil) })
@@ -123,7 +124,7 @@ func recordGroups(ctx context.Context, r *send.Run, groups []oldGroup, rec *engi
 	}
 
 	for _, item := range Items() {
-		own := slices.DeleteFunc(slices.Clone(groups), func(g oldGroup) bool { return g.item != item })
+		own := slices.DeleteFunc(slices.Clone(groups), func(g oldGroup) bool { return g.item.Check() != item.Check() })
 		if r.Oracle.Baseline == nil && slices.ContainsFunc(own, oldGroup.wasSlow) {
 			rec.Fact(judge.ComparedEvent(item.Check()), reports.BaselineComparison{NotKept: len(own[0].reads())})
 		}

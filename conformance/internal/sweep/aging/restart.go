@@ -6,16 +6,12 @@ import (
 	"net/http"
 	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
@@ -41,13 +37,13 @@ func RecordAfterRestart(ctx context.Context, r *send.Run, planned map[string]boo
 	inLog = slices.DeleteFunc(inLog, func(g oldGroup) bool { return g.item.Area != description.NamingArea })
 	groups := slices.Concat(inSnapshot, inLog)
 
-	awaitStorage(ctx, r)
+	r.AwaitStorage(ctx)
 	began := time.Now()
 	forEachCopy(ctx, inSnapshot, func(c *oldCopy) { c.create(ctx) })
 	hasSnapshotAnswer := requestSnapshot(ctx, r)
 	created := time.Now()
 	forEachCopy(ctx, inLog, func(c *oldCopy) { c.create(ctx) })
-	isLoaded := awaitStorage(ctx, r)
+	isLoaded := r.AwaitStorage(ctx)
 
 	// A server that counts the time before its restart then finds the items expired in its first search.
 	poll.Sleep(ctx, time.Until(created.Add(cleaningPeriod-firstCleaning)))
@@ -83,30 +79,6 @@ func RecordAfterRestart(ctx context.Context, r *send.Run, planned map[string]boo
 	})
 	recordGroups(ctx, r, groups, rec)
 	return nil
-}
-
-// awaitStorage writes a service and a persistent instance, and waits until the server shows both. The returned function reads them again.
-func awaitStorage(ctx context.Context, r *send.Run) (areShown func() bool) {
-	const marker = "tck-stored"
-	writes := r.Line.Parse([]string{"create-service serviceType=false", "register ephemeral=false"})
-	if c := (&testcase.Case{Route: writes[0].Route, Given: writes}); !r.Deployment.CanGet(c) {
-		return func() bool { return true }
-	}
-
-	a := r.NewAttempt(send.BriefWaits)
-	a.Cleanup = testcase.NoUndo
-	a.Variables["metadata"] = `{"` + marker + `":"1"}`
-	areShown = func() bool {
-		service := a.Send(ctx, r.Line.Steps["get-service"], nil)
-		instance := a.Send(ctx, r.Line.Steps["get-instance"], nil)
-		return strings.Contains(service.Body, marker) && strings.Contains(instance.Body, marker)
-	}
-
-	for _, s := range writes {
-		poll.Until(ctx, longestSteps, time.Second, func() bool { return view.OutcomeOf(s.Route, a.Send(ctx, s.Route, s.With).Answer) == compare.Accepted })
-	}
-	poll.Until(ctx, longestStall, time.Second, areShown)
-	return areShown
 }
 
 var raftLeader = regexp.MustCompile(`"leader":\s*("[^"]+")`)

@@ -86,6 +86,8 @@ type Attempt struct {
 	// senders has the caller of each request of a sequence, and waits the long waits after it, by the index in sent.
 	senders map[int]string
 	waits   map[int]time.Duration
+	// sentBeforeRestart is the number of requests before a restart, 0 without a restart.
+	sentBeforeRestart int
 	// Discarded has the first reason why the attempt proves nothing.
 	Discarded DiscardReason
 	// serverErrors counts the answers with a status of 500 or above.
@@ -109,6 +111,12 @@ func (a *Attempt) ForgetRequests() {
 
 func newID() string { return redact.TestID(rand.Uint32()) }
 
+// newBlankName returns random white space. It ends with a tab, because databases ignore spaces at the end.
+func newBlankName() string {
+	bits := fmt.Sprintf("%032b1", rand.Uint32())
+	return strings.ReplaceAll(strings.ReplaceAll(bits, "0", " "), "1", "\t")
+}
+
 // NewAttempt returns an attempt with new random names.
 func (r *Run) NewAttempt(pace Pace) *Attempt {
 	// All parts of the address have three digits, so that it is not the beginning of another one.
@@ -118,6 +126,7 @@ func (r *Run) NewAttempt(pace Pace) *Attempt {
 		lastErrors: map[string]string{},
 		Variables: description.Variables{
 			"id": newID(), "space": r.space, "address": address, "secret": r.secret, "connectionId": "none", "admin": r.Target.User,
+			"blank": newBlankName(),
 		},
 	}
 }

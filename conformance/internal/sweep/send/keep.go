@@ -92,7 +92,11 @@ func (col *Collector) SendAll(ctx context.Context, cases []*testcase.Case) {
 		pending = col.decide(cases)
 	}
 	col.run.Round(ctx, col.besideErrors(cases), BriefWaits, col.keepAnd(col.count))
+	col.keepDecided(cases)
+}
 
+// keepDecided adds the confirmed answers to the next baseline.
+func (col *Collector) keepDecided(cases []*testcase.Case) {
 	for _, c := range cases {
 		if d := col.results.Decisions[c]; !d.NeedsAttempt {
 			col.run.Answers.Add(c.ID(), baseline.Case{Steps: col.run.Oracle.StepsOf(c), Attempts: d.Answers})

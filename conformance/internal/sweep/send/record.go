@@ -29,6 +29,7 @@ func (r *Run) CountAttempts(cases []*testcase.Case) int {
 // Record sends the cases that the server can get, and writes an event for each attempt.
 func (r *Run) Record(ctx context.Context, cases []*testcase.Case, subject judge.Subject, rec *engine.Recorder) error {
 	defer r.CloseClients()
+	r.expectCases = rec.ExpectCases
 
 	if r.lacksAdministrator(ctx) {
 		return engine.NotApplicable("the sweep needs an administrator: name one with --user")
@@ -52,7 +53,8 @@ func (r *Run) Record(ctx context.Context, cases []*testcase.Case, subject judge.
 
 	col := r.NewCollector(record, func(_ *testcase.Case, a *Attempt) { a.WriteCount(rec) })
 
-	for _, together := range testcase.InPhases(cases) {
+	r.createBlankUsers(ctx, cases)
+	for _, together := range testcase.InPhases(cases, r.Answers.Rules.HasEarlierSetUps()) {
 		col.SendAll(ctx, together)
 	}
 
@@ -60,6 +62,20 @@ func (r *Run) Record(ctx context.Context, cases []*testcase.Case, subject judge.
 	col.writeComparisons(cases, rec)
 	col.writeRefusals(cases, rec)
 	return nil
+}
+
+// createBlankUsers lets all attempts find the users that they share. Otherwise only the attempt that happens to be the first would
+// succeed. A baseline keeps the last attempts, so those of earlier releases have found the users too. The order is fixed, because a
+// database takes an empty name and a space for one name.
+func (r *Run) createBlankUsers(ctx context.Context, cases []*testcase.Case) {
+	cases = slices.DeleteFunc(slices.Clone(cases), func(c *testcase.Case) bool { return !c.CreatesBlankUser() })
+	slices.SortFunc(cases, func(a, b *testcase.Case) int { return cmp.Compare(a.ID(), b.ID()) })
+
+	for _, c := range cases {
+		a := r.NewAttempt(BriefWaits)
+		a.sendCase(ctx, c)
+		a.close(ctx)
+	}
 }
 
 // writeComparisons records the comparison of each check. Without a baseline, it records only the checks whose answers were not all kept.

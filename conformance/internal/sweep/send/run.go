@@ -52,6 +52,8 @@ type Run struct {
 	space, secret string
 	// hasOtherSettings is true on a server of FurtherServers.
 	hasOtherSettings bool
+	// expectCases adds repetitions to the progress of the run. It can be nil.
+	expectCases func(int)
 	// turns limits the requests on the server, places the cases under way, and alone the cases that must not run side by side.
 	turns, places, alone chan struct{}
 
@@ -207,6 +209,10 @@ func (r *Run) shared(c *testcase.Case) (sharedState, []testcase.Step) {
 
 // Round makes one attempt at each case, and returns the cases that differ. Calls of record do not overlap.
 func (r *Run) Round(ctx context.Context, cases []*testcase.Case, pace Pace, record func(*testcase.Case, *Attempt)) []*testcase.Case {
+	if pace == LongWaits && r.expectCases != nil {
+		r.expectCases(len(cases))
+	}
+
 	byState := map[sharedState][]*testcase.Case{}
 	steps := map[sharedState][]testcase.Step{}
 	for _, c := range cases {

@@ -53,6 +53,9 @@ func (a *Attempt) ScriptLine(request description.Request) (line string, isCommen
 
 // pauseAfter returns the command that lets a write take effect before another operation depends on it, or "".
 func (a *Attempt) pauseAfter(i int) string {
+	if i+1 == a.sentBeforeRestart {
+		return "; echo 'Restart the server, and press Enter.'; read -r _"
+	}
 	if wait := a.waits[i]; wait > 0 {
 		return "; " + testcase.SleepCommand(wait)
 	}

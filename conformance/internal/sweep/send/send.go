@@ -51,7 +51,18 @@ func (a *Attempt) Send(ctx context.Context, r *description.Route, with descripti
 func (a *Attempt) sendBroken(ctx context.Context, r *description.Route, with, broken description.Variables) Response {
 	send := a.Prepare(ctx, r, with, broken)
 	defer a.run.takeTurnFor(r)()
-	return send()
+
+	// The time alone decides about a repetition, so a quick answer that lacks data still counts.
+	const mostTries = 4
+	for try := 1; ; try++ {
+		began := time.Now()
+		answer := send()
+
+		mayLackData := r.GivesUpAfter > 0 && time.Since(began) >= r.GivesUpAfter && answer.Status == http.StatusOK
+		if !mayLackData || try == mostTries {
+			return answer
+		}
+	}
 }
 
 // Prepare opens the connection for a request and records how to undo it. It returns the function that sends the request.

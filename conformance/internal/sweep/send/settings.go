@@ -23,6 +23,7 @@ func (r *Run) RecordSettings(ctx context.Context, server *testcase.FurtherServer
 	defer r.CloseClients()
 
 	r.hasOtherSettings = true
+	r.expectCases = rec.ExpectCases
 	count := func(_ *testcase.Case, a *Attempt) { a.WriteCount(rec) }
 	col := r.NewCollector(count, count)
 

@@ -31,6 +31,7 @@ const (
 	Described        Input = iota // the description has the request
 	InvalidSituation              // a situation of the description that breaks a rule for names
 	Variation                     // the case was generated from the values of parameters
+	Generated                     // a case of inputs.go
 )
 
 // Origin says whether an official release has answered a case.

@@ -1,5 +1,7 @@
 package testcase
 
+import "strings"
+
 // phase orders the cases that change the answers to other cases. A phase begins when all answers of the phase before are confirmed.
 type phase int
 
@@ -8,6 +10,9 @@ const (
 	blankUsersPhase phase = iota
 	// blankRolesPhase gives permissions to blank roles. Later cases create such roles, which Nacos then knows for some seconds.
 	blankRolesPhase
+	// allServicesPhase searches the services of all namespaces. Later cases leave a service with a blank name, on which that search
+	// fails until Nacos has removed it.
+	allServicesPhase
 	mainPhase
 	// spoiledListsPhase has the cases for which SpoilsLists is true.
 	spoiledListsPhase
@@ -23,6 +28,8 @@ func (c *Case) phase() phase {
 		return blankUsersPhase
 	case c.breaks("create-permission", "heldRole"):
 		return blankRolesPhase
+	case c.searchesAllServices():
+		return allServicesPhase
 	case c.SpoilsLists():
 		return spoiledListsPhase
 	case c.Route.Name == "rename-namespace" && c.Schedule == Alone && c.Input == Described:
@@ -37,10 +44,29 @@ func (c *Case) breaks(operation, parameter string) bool {
 	return c.Risk == SpoilsServer && isBroken && c.Route.Name == operation
 }
 
-// InPhases returns the cases of each phase, in their order.
-func InPhases(cases []*Case) (phases [phaseCount][]*Case) {
+func (c *Case) searchesAllServices() bool {
+	return c.Route.Name == "search-services" && c.Class != ByCaller && c.sendsBlank("searchedNamespace")
+}
+
+// CreatesBlankUser reports whether all attempts at a case meet at one user.
+func (c *Case) CreatesBlankUser() bool {
+	return c.phase() == blankUsersPhase && c.sendsBlank("username")
+}
+
+// sendsBlank is also true for an input that is absent.
+func (c *Case) sendsBlank(key string) bool {
+	variables := c.ForAllSteps.And(c.ForRequestAndReads).And(c.ForRequest)
+	return strings.TrimSpace(c.Route.Area.Expand("{"+key+"}", variables)) == ""
+}
+
+// InPhases returns the cases of each phase, in their order. hasEarlierOrder is for a baseline of the releases up to 0.8.0.
+func InPhases(cases []*Case, hasEarlierOrder bool) (phases [phaseCount][]*Case) {
 	for _, c := range cases {
-		phases[c.phase()] = append(phases[c.phase()], c)
+		p := c.phase()
+		if p == allServicesPhase && hasEarlierOrder {
+			p = mainPhase
+		}
+		phases[p] = append(phases[p], c)
 	}
 	return phases
 }

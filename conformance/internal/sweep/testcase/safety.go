@@ -17,7 +17,7 @@ const (
 
 // ObstacleTo returns why a case must not be sent to the server, "" if it may.
 func (d *Deployment) ObstacleTo(c *Case) string {
-	if c.Route.Area.IsUnrecorded && !d.HasOwnStorage {
+	if (c.Route.Area.IsUnrecorded || c.Input == Generated) && !d.HasOwnStorage {
 		return NoOwnStorage
 	}
 	if !d.HasConsole && c.Sends(func(r *description.Route) bool { return r.API == description.Console }) {

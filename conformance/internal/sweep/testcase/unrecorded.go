@@ -46,7 +46,7 @@ func (l *Line) UnrecordedCases(r *description.Route) []*Case {
 	if r.API == description.Console && r.Routes["v3"] != "" {
 		all = slices.DeleteFunc(all, func(c *Case) bool { return r.IsWrite() && c.Class == Malformed })
 	} else {
-		all = append(all, l.lifeCycleCases(all[0])...)
+		all = slices.Concat(all, l.lifeCycleCases(all[0]), fileCases(all[0]))
 	}
 
 	// Reads share the data of a state with the same name.

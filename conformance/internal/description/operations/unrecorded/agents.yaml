@@ -6,7 +6,7 @@ inDatabase: true
 
 parameters:
   namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}"}
-  name: {as: {all: agentName}, names: true, ordinary: "tck-a-{id}", malformed: [<absent>]}
+  name: {class: name, as: {all: agentName}, names: true, ordinary: "tck-a-{id}", malformed: [<absent>]}
   # Each content has this word, so a read shows which write has stored it.
   word: {ordinary: new}
   written: {ordinary: 1.0.0}
@@ -45,6 +45,7 @@ operations:
     routes: {v3: POST /v3/admin/ai/a2a, console: POST /v3/console/ai/a2a, grpc: "ReleaseAgentCardRequest?agentName={name}"}
     parameters: [namespace, agentCard, registrationType, setAsLatest]
     reads: &content [get-agent version=<absent>, list-agent-versions]
+    readBack: {reads: [get-agent]}
     cases:
       as the latest version: {given: released, with: written=2.0.0 setAsLatest=true}
   - name: update-agent
@@ -100,3 +101,5 @@ operations:
     given: several
     cases:
       for an exact name: {with: "search=accurate pattern=tck-a-{id}"}
+
+item: {name: name, given: released, reads: [get-agent], deletion: delete-agent}

@@ -6,11 +6,14 @@ inDatabase: true
 
 parameters:
   namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}"}
-  name: {as: {all: agentSpecName}, names: true, ordinary: "tck-w-{id}", malformed: [<absent>]}
+  name: {class: name, as: {all: agentSpecName}, names: true, ordinary: "tck-w-{id}", malformed: [<absent>]}
   # Each content has this word, so a read shows which write has stored it.
   word: {ordinary: new}
   archive:
     as: {all: "file:"}
+    class: archive
+    mostFiles: 500
+    mostBytes: 52428800
     ordinary: 'manifest.json|{"worker":{"suggested_name":"{name}"},"description":"{word}","tags":["{word}"]}|config/{word}.md|{word} 中文'
     malformed: [no archive, "a.md|a", "manifest.json|{}"]
   agentSpecCard:
@@ -60,6 +63,7 @@ operations:
     routes: {v3: POST /v3/admin/ai/agentspecs/upload, console: POST /v3/console/ai/agentspecs/upload}
     parameters: [namespace, archive, overwrite]
     reads: &content [get-agentspec, get-agentspec-version, get-agentspec-version version=0.0.2]
+    readBack: {reads: [get-agentspec-version]}
     cases:
       over a draft: {given: draft, with: overwrite=true}
       over a published version: {given: online, with: overwrite=true}
@@ -174,3 +178,5 @@ operations:
     given: several
     cases:
       for an exact name: {with: "search=accurate pattern=tck-w-{id}"}
+
+item: {name: name, given: draft, reads: [get-agentspec-version], deletion: delete-agentspec}

@@ -6,7 +6,7 @@ inDatabase: true
 
 parameters:
   namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}"}
-  name: {as: {all: mcpName}, names: true, ordinary: "tck-m-{id}", malformed: [<absent>]}
+  name: {class: name, as: {all: mcpName}, names: true, ordinary: "tck-m-{id}", malformed: [<absent>]}
   # Each content has this word, so a read shows which write has stored it.
   word: {ordinary: new}
   written: {ordinary: 1.0.0}
@@ -48,6 +48,7 @@ operations:
     routes: {v3: POST /v3/admin/ai/mcp, console: POST /v3/console/ai/mcp, grpc: "ReleaseMcpServerRequest?mcpName={name}"}
     parameters: [namespace, serverSpecification, toolSpecification, resourceSpecification, endpointSpecification]
     reads: &content [get-mcp-server version=<absent>, get-mcp-server version=1.0.0]
+    readBack: {reads: [get-mcp-server]}
     cases:
       for stdio: {with: protocol=stdio}
       as a second version: {given: released, with: written=2.0.0}
@@ -92,3 +93,5 @@ operations:
     given: several
     cases:
       for an exact name: {with: "search=accurate pattern=tck-m-{id}"}
+
+item: {name: name, given: released, reads: [get-mcp-server], deletion: delete-mcp-server}

@@ -51,3 +51,13 @@ operations:
     access: anybody
     routes: {v3: GET /v1/cmdb/ops/label}
     parameters: [entry, label]
+
+# A restart must keep the first write and forget the second. All cases share one restart, so each has its own unused plugin.
+restarted:
+  for this node only:
+    with: pluginType=auth pluginName=ldap
+    steps: [switch-plugin.v3, switch-plugin.v3 enabled=true localOnly=true]
+    reads: [get-plugin]
+  for the node of the console only:
+    steps: [switch-plugin.console, switch-plugin.console enabled=true localOnly=true]
+    reads: [get-plugin]

@@ -6,10 +6,10 @@ inDatabase: true
 
 parameters:
   namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}"}
-  name: {as: {all: promptKey}, names: true, ordinary: "tck-p-{id}", malformed: [<absent>]}
+  name: {class: name, as: {all: promptKey}, names: true, ordinary: "tck-p-{id}", malformed: [<absent>]}
   # Each content has this word, so a read shows which write has stored it.
   word: {ordinary: new}
-  template: {ordinary: "The {word} text for {{ who }}, 中文", malformed: [<absent>]}
+  template: {class: text, ordinary: "The {word} text for {{ who }}, 中文", malformed: [<absent>]}
   variables: {ordinary: '[{"name":"who","defaultValue":"{word}","description":"a|b"}]', valid: [<absent>]}
   description: {ordinary: "{word}", valid: [<absent>]}
   commitMsg: {ordinary: "{word} message", valid: [<absent>]}
@@ -51,6 +51,7 @@ operations:
     routes: {v3: POST /v3/admin/ai/prompt/draft, console: POST /v3/console/ai/prompt/draft}
     parameters: [namespace, name, template, variables, description, bizTags, basedOnVersion, targetVersion, commitMsg]
     reads: &content [get-prompt, get-prompt-version, get-prompt-version version=0.0.2]
+    readBack: {reads: [get-prompt-version]}
     cases:
       from a version: {given: online, with: basedOnVersion=0.0.1 template=<absent>}
   - name: update-prompt-draft
@@ -184,3 +185,5 @@ operations:
     parameters: [namespace, name, description, bizTags]
     given: draft
     reads: [get-prompt]
+
+item: {name: name, given: draft, reads: [get-prompt-version], deletion: delete-prompt}

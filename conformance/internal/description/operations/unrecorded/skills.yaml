@@ -6,11 +6,14 @@ inDatabase: true
 
 parameters:
   namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}"}
-  name: {as: {all: skillName}, names: true, ordinary: "tck-s-{id}", malformed: [<absent>]}
+  name: {class: name, as: {all: skillName}, names: true, ordinary: "tck-s-{id}", malformed: [<absent>]}
   # Each content has this word, so a read shows which write has stored it.
   word: {ordinary: new}
   archive:
     as: {all: "file:"}
+    class: archive
+    mostFiles: 500
+    mostBytes: 52428800
     ordinary: "{name}/SKILL.md|---\nname: {name}\ndescription: {word}\n---\nThe {word} text, 中文|{name}/references/{word}.md|{word}"
     valid: ["SKILL.md|---\nname: {name}\ndescription: flat\nversion: 0.0.2\n---\nText"]
     malformed: [no archive, "a.md|a"]
@@ -66,6 +69,7 @@ operations:
     routes: {v3: POST /v3/admin/ai/skills/upload, console: POST /v3/console/ai/skills/upload}
     parameters: [namespace, archive, overwrite, targetVersion, commitMsg]
     reads: &content [get-skill, get-skill-version, get-skill-version version=0.0.2]
+    readBack: {reads: [get-skill-version, download-skill]}
     cases:
       over a draft: {given: draft, with: overwrite=true}
       over a published version: {given: online, with: overwrite=true}
@@ -185,3 +189,5 @@ operations:
     given: several
     cases:
       for an exact name: {with: "search=accurate pattern=tck-s-{id}"}
+
+item: {name: name, given: draft, reads: [get-skill-version], deletion: delete-skill}
