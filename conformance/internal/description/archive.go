@@ -8,15 +8,12 @@ import (
 	"strings"
 )
 
-// These names of entries fill an archive. Their content is the number of files, or of unpacked bytes, that the archive then has.
+// These names of entries fill an archive. Their content is the number of files, or of unpacked bytes, that the archive then has, and after a
+// space the name of the added files, as in Parameter.Filler.
 const (
 	upToFiles = "<files>"
 	upToBytes = "<bytes>"
 )
-
-// fillerName is the name of all files that fill an archive. Nacos counts each of them, and stores only the last. Hundreds of stored
-// files would take so long that the answer could not be told from the answer of an overloaded server.
-const fillerName = "filler.md"
 
 // archive returns the ZIP file for "name|content|name|content". Any other text is no archive, and stays as it is.
 func archive(text string) string {
@@ -27,12 +24,14 @@ func archive(text string) string {
 	var zipped strings.Builder // writes to it cannot fail
 	w := archiveWriter{zip: zip.NewWriter(&zipped)}
 	for entry := range slices.Chunk(strings.Split(text, "|"), 2) {
-		limit, _ := strconv.Atoi(entry[1])
+		digits, filler, _ := strings.Cut(entry[1], " ")
+		limit, _ := strconv.Atoi(digits)
+
 		switch entry[0] {
 		case upToFiles:
-			w.fillWithFiles(limit)
+			w.fillWithFiles(limit, filler)
 		case upToBytes:
-			w.fillWithBytes(limit)
+			w.fillWithBytes(limit, filler)
 		default:
 			w.add(entry[0], entry[1])
 		}
@@ -55,17 +54,21 @@ func (w *archiveWriter) add(name, content string) {
 	w.bytes += len(content)
 }
 
-func (w *archiveWriter) fillWithFiles(total int) {
+func (w *archiveWriter) fillWithFiles(total int, name string) {
 	for w.files < total {
-		w.add(fillerName, "x")
+		w.add(w.numbered(name), "x")
 	}
 }
 
 // fillWithBytes ends with a file of one byte, so that the server stores little.
-func (w *archiveWriter) fillWithBytes(total int) {
+func (w *archiveWriter) fillWithBytes(total int, name string) {
 	block := strings.Repeat("x", 256<<10)
 	for w.bytes < total-1 {
-		w.add(fillerName, block[:min(len(block), total-1-w.bytes)])
+		w.add(w.numbered(name), block[:min(len(block), total-1-w.bytes)])
 	}
-	w.add(fillerName, "x")
+	w.add(w.numbered(name), "x")
+}
+
+func (w *archiveWriter) numbered(name string) string {
+	return strings.ReplaceAll(name, "#", strconv.Itoa(w.files))
 }

@@ -51,7 +51,7 @@ func (p *Parameter) GeneratedValues() []Generated {
 			{Description: "a byte order mark and characters of four bytes", Template: "\ufeffa\U0001F600\U00020000e\u0301"},
 		}
 	case ArchiveClass:
-		return slices.Concat(p.generatedFiles(), atLimit(upToFiles, p.MostFiles, "files"), atLimit(upToBytes, p.MostBytes, "unpacked bytes"))
+		return slices.Concat(p.generatedFiles(), p.atLimit(upToFiles, p.MostFiles, "files"), p.atLimit(upToBytes, p.MostBytes, "unpacked bytes"))
 	}
 	return nil
 }
@@ -96,13 +96,13 @@ func allBytes() string {
 	return string(all)
 }
 
-func atLimit(filler string, limit int, unit string) (all []Generated) {
+func (p *Parameter) atLimit(entry string, limit int, unit string) (all []Generated) {
 	if limit == 0 {
 		return nil
 	}
 
 	for _, size := range []int{limit, limit + 1} {
-		all = append(all, Generated{Description: fmt.Sprint(size, " ", unit), Template: fmt.Sprint("$|", filler, "|", size), IsAtLimit: true})
+		all = append(all, Generated{Description: fmt.Sprint(size, " ", unit), Template: fmt.Sprint("$|", entry, "|", size, " ", p.Filler), IsAtLimit: true})
 	}
 	return all
 }

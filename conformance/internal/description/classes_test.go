@@ -12,7 +12,7 @@ import (
 
 func TestGeneratedArchives(t *testing.T) {
 	g := NewWithT(t)
-	p := &Parameter{Class: ArchiveClass, Ordinary: new("{id}/MAIN.md|{id}"), MostFiles: 5, MostBytes: 600_000}
+	p := &Parameter{Class: ArchiveClass, Ordinary: new("{id}/MAIN.md|{id}"), MostFiles: 5, MostBytes: 600_000, Filler: "f#"}
 	a := &Area{Parameters: map[string]*Parameter{"file": p}}
 
 	archives := map[string]string{}
@@ -22,6 +22,7 @@ func TestGeneratedArchives(t *testing.T) {
 
 	for name, want := range map[string][2]string{
 		"files that are no text":                {"own/assets/a.wav", allBytes()},
+		"6 files":                               {"f5", "x"},
 		"a tree of folders":                     {"own/sub/b/c/a.md", "sub/b/c/a.md"},
 		"the name of the main file in a folder": {"own/sub/MAIN.md", "sub/MAIN.md"},
 		"an empty file and an empty folder":     {"own/sub/empty.md", ""},

@@ -79,6 +79,9 @@ type Parameter struct {
 	// MostFiles and MostBytes are the limits of an unpacked archive, 0 for none.
 	MostFiles int `yaml:"mostFiles"`
 	MostBytes int `yaml:"mostBytes"`
+	// Filler names the files that fill an archive up to a limit; # is their number. The server must count them without storing each,
+	// which would take so long that the answer could not be told from the answer of an overloaded server.
+	Filler string `yaml:"filler"`
 	// Ordinary is nil for a parameter that the ordinary request leaves out.
 	Ordinary *string `yaml:"ordinary"`
 	// Limit is the greatest length, 0 for none.

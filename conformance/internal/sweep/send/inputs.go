@@ -33,7 +33,7 @@ func (r *Run) RecordInputs(ctx context.Context, cases []*testcase.Case, rec *eng
 		return engine.NotApplicable("the check restarts the server: use --dist or --process")
 	}
 
-	count := func(_ *testcase.Case, a *Attempt) { a.WriteCount(rec) }
+	count := func(_ *testcase.Case, a *Attempt) { a.writeRequests(rec) }
 	col := r.NewCollector(count, count)
 	cases = slices.DeleteFunc(r.sendable(cases), r.Deployment.LacksFeatureOf)
 	cases = r.withoutAbsentAreas(ctx, cases, rec)
@@ -45,7 +45,7 @@ func (r *Run) RecordInputs(ctx context.Context, cases []*testcase.Case, rec *eng
 			rec.ExpectCases(len(attempts))
 		}
 
-		if err := r.sendAroundRestart(ctx, attempts); err != nil {
+		if err := r.sendAroundRestart(ctx, attempts, rec); err != nil {
 			return err
 		}
 		for _, made := range attempts {
@@ -80,9 +80,12 @@ func (r *Run) attemptsOfRound(cases []*testcase.Case, round int) (all []*restart
 	return all
 }
 
-func (r *Run) sendAroundRestart(ctx context.Context, attempts []*restartedAttempt) error {
+func (r *Run) sendAroundRestart(ctx context.Context, attempts []*restartedAttempt, rec *engine.Recorder) error {
 	r.AwaitStorage(ctx) // a server that has just started refuses some writes
-	r.sideBySide(attempts, func(made *restartedAttempt) { made.attempt = r.sendUpToRestart(ctx, made.c) })
+	r.sideBySide(attempts, func(made *restartedAttempt) {
+		made.attempt = r.sendUpToRestart(ctx, made.c)
+		rec.CountCase() // the reads after the restart take little time
+	})
 
 	// Nacos replays its log in order, so the last write shows when it has loaded all data.
 	isLoaded := r.AwaitStorage(ctx)
@@ -102,14 +105,14 @@ func (r *Run) sendAroundRestart(ctx context.Context, attempts []*restartedAttemp
 	return ctx.Err()
 }
 
-// sideBySide lets the attempts that change the whole server take turns.
+// sideBySide lets the attempts that change the whole server, or must run alone, take turns.
 func (r *Run) sideBySide(attempts []*restartedAttempt, do func(*restartedAttempt)) {
 	places := make(chan struct{}, mostCases)
 
 	var running sync.WaitGroup
 	for _, made := range attempts {
 		limit := places
-		if made.c.Route.ChangesServer {
+		if made.c.Route.ChangesServer || made.c.Schedule == testcase.Alone {
 			limit = r.alone
 		}
 

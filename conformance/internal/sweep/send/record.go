@@ -142,6 +142,10 @@ func (a *Attempt) writeEvents(c *testcase.Case, rec *engine.Recorder) {
 // WriteCount records an attempt that no check evaluates, for the load of the run.
 func (a *Attempt) WriteCount(rec *engine.Recorder) {
 	rec.CountCase()
+	a.writeRequests(rec)
+}
+
+func (a *Attempt) writeRequests(rec *engine.Recorder) {
 	rec.Fact("further attempt", struct {
 		Requests int `json:"requests"`
 	}{len(a.exchanges)})

@@ -99,6 +99,9 @@ func (c *Case) withGenerated(key string, value description.Generated) *Case {
 	v.Name = "with " + value.Description + " in " + key
 	v.Class = Unusual
 	v.Input = Generated
+	if value.IsAtLimit { // several such values at once could exhaust the memory of the server
+		v.Schedule = Alone
+	}
 
 	change := description.Variables{key: value.Template}
 	if c.Route.Area.Parameters[key].Class != description.NameClass {

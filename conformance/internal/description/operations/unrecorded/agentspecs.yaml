@@ -13,7 +13,7 @@ parameters:
     as: {all: "file:"}
     class: archive
     mostFiles: 500
-    mostBytes: 52428800
+    filler: "._#" # metadata of macOS is not stored. No mostBytes, because the server first packs the whole archive again
     ordinary: 'manifest.json|{"worker":{"suggested_name":"{name}"},"description":"{word}","tags":["{word}"]}|config/{word}.md|{word} 中文'
     malformed: [no archive, "a.md|a", "manifest.json|{}"]
   agentSpecCard:

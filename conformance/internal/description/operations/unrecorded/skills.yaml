@@ -14,6 +14,7 @@ parameters:
     class: archive
     mostFiles: 500
     mostBytes: 52428800
+    filler: filler.md # only the last file with a name is stored
     ordinary: "{name}/SKILL.md|---\nname: {name}\ndescription: {word}\n---\nThe {word} text, 中文|{name}/references/{word}.md|{word}"
     valid: ["SKILL.md|---\nname: {name}\ndescription: flat\nversion: 0.0.2\n---\nText"]
     malformed: [no archive, "a.md|a"]
