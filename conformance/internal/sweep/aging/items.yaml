@@ -147,10 +147,10 @@ running:
     period: 20s
     with: ephemeral=false serviceType=false healthy=false clientId={ip}:11#false healthChecker={"type":"HTTP","path":"/"}
     twins: *all
-    # The checker comes before the instance, which would otherwise get checks over TCP at first. Those have a key without the namespace,
-    # so a twin can cancel the check of another twin, which Nacos then never checks again.
+    # Until its cluster is updated, an instance gets checks over TCP. Those have a key without the namespace, so a twin can cancel the
+    # check of another twin, which Nacos then never checks again. The second registration gives each instance a new state of its checks.
     # Source: nacos 2.2.3 naming/healthcheck/v2/processor/TcpHealthCheckProcessor.java
-    given: [create-service protectThreshold=0, pause, "update-cluster checkPort={endpoint}", pause, register]
+    given: [register, pause, "update-cluster checkPort={endpoint}", pause, register]
     earlierGiven: *probed
     watched: [get-instance]
     stages: *outage
