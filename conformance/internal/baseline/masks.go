@@ -290,6 +290,11 @@ var masks = []*mask{
 		reason: "The order of these lists follows from random ids, from the database, or from a hash map.",
 	},
 	{
+		// Source: nacos 2.2.3 naming/core/ServiceOperatorV2Impl.java, searchServiceName
+		name: "order-of-found-services", releases: "2.0.0..", since: edition4, operations: whole(`search-services`), isUnordered: always,
+		reason: "The names come from a hash set, and too few cases list the default namespace to show that.",
+	},
+	{
 		name: learnedOrder, releases: allReleases,
 		reason: "The baseline has shown the list in several orders, as a hash map gives them for random names.",
 	},
