@@ -52,6 +52,8 @@ const (
 
 var configSearches = whole(`search-(configs|contents)`)
 
+var maskConditions = replacing(`Parameter conditions .* not met`, "{conditions in the order of reflection}")
+
 // masks is the table of all masks. The first mask that applies to a property replaces its value. Other actions run in the order of the rows.
 //
 // Stored baselines depend on the rows of their edition. So never edit a released row: end it with until, and add a row with since.
@@ -221,8 +223,13 @@ var masks = []*mask{
 	},
 	{
 		name: "parameter-conditions", releases: allReleases,
-		part:   replacing(`Parameter conditions .* not met`, "{conditions in the order of reflection}"),
+		part:   maskConditions,
 		reason: "Spring lists the handlers of a path in an order that differs with each start.",
+	},
+	{
+		name: "parameter-conditions-without-digits", releases: allReleases, since: edition4, when: isError,
+		text:   func(_ *masker, text string) string { return maskConditions(text) },
+		reason: "The masks for parts apply only to texts with a digit, and most conditions have none.",
 	},
 	{
 		name: "object-identities", releases: allReleases, part: replacing(`@[0-9a-f]{5,8}\b|\b0x[0-9a-f]{8,}|\(conn=\d+\)`, "{object}"),
@@ -281,6 +288,11 @@ var masks = []*mask{
 	{
 		name: "order-of-registries", releases: allReleases, operations: whole(`list-(mcp-servers|agents|plugins)`), isUnordered: always,
 		reason: "The order of these lists follows from random ids, from the database, or from a hash map.",
+	},
+	{
+		// Source: nacos 2.2.3 naming/core/ServiceOperatorV2Impl.java, searchServiceName
+		name: "order-of-found-services", releases: "2.0.0..", since: edition4, operations: whole(`search-services`), isUnordered: always,
+		reason: "The names come from a hash set, and too few cases list the default namespace to show that.",
 	},
 	{
 		name: learnedOrder, releases: allReleases,
