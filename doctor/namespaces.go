@@ -9,8 +9,8 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
 	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext/suggest"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
-	"github.com/nacos-tck/nacos-tck/internal/suggest"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 

@@ -5,8 +5,8 @@ import (
 	"io"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate"
 )
 
 // mostAnnotations is the number that GitHub shows for a step.

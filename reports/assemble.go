@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/release/gate"
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 )
 
 // Assemble returns the outcome of a run from its log.

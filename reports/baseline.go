@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate"
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate/lists"
 )
 
 // BaselineRun names the earlier run that a run is compared with.

@@ -1,6 +1,6 @@
 package reports
 
-import "github.com/nacos-tck/nacos-tck/internal/release/gate"
+import "github.com/nacos-tck/nacos-tck/internal/gate"
 
 // The types of the gate that logs and reports store. docs/schema/report.schema.json describes their fields.
 type (

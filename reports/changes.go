@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/release/gate"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate/lists"
+	"github.com/nacos-tck/nacos-tck/internal/gate"
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 )
 
 // entry is a change with all that reports show of it.

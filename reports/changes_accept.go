@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate/lists"
 )
 
 // Accept returns the command that writes the entry to an expectations file, and no other entry.

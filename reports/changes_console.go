@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate"
 )
 
 // gate prints a run with a baseline that has not passed: the verdict, the list, and little else.

@@ -9,7 +9,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/internal/release/gate"
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 )
 
 // changed returns a difference of the ordinary case of a request, which a read shows. A path in brackets is an entry.

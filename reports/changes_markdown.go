@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate"
 )
 
 // gateMarkdown returns the summary of a run with a baseline. It has each entry that changes the exit code, however long that makes it.

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate"
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate/lists"
 )
 
 // subjectOf names the changed part of the answer.

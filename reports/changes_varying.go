@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate"
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate/lists"
 )
 
 // beforeVarying introduces the text of Varying.

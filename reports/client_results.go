@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/release/gate/lists"
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 )
 
 // ClientResult says what an official client can do on the server.

@@ -3,7 +3,7 @@ package reports
 import (
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/suggest"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext/suggest"
 )
 
 // ExitCode returns the exit code of the run.

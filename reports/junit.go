@@ -10,8 +10,8 @@ import (
 
 	"github.com/jstemmer/go-junit-report/v2/junit"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate/lists"
 )
 
 // WriteJUnit writes the run for CI servers, with a suite for each area and a case for each check. A case is named by the whole

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate"
 )
 
 // Confirmation has what a run has found out by repeating some checks after all others.

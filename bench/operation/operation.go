@@ -11,7 +11,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/load"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
-	"github.com/nacos-tck/nacos-tck/internal/suggest"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext/suggest"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 

@@ -14,7 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/internal/threshold"
 	"github.com/nacos-tck/nacos-tck/bench/operation"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
-	"github.com/nacos-tck/nacos-tck/internal/suggest"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext/suggest"
 	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 )
 

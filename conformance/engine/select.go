@@ -8,7 +8,7 @@ import (
 
 	"github.com/onsi/ginkgo/v2/types"
 
-	"github.com/nacos-tck/nacos-tck/internal/suggest"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext/suggest"
 )
 
 // chosen returns the ids of the checks that the options select. A part of the selection that matches nothing is an error: a run

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/checkid"
-	"github.com/nacos-tck/nacos-tck/internal/suggest"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext/suggest"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )
 

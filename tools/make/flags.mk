@@ -46,7 +46,7 @@ SEQUENTIAL := ./bench/audit ./bench/compare ./bench/history ./bench/internal/thr
 	./cmd/nacos-tck/internal/bench/benchdiff ./conformance/internal/explore/view ./conformance/internal/suspect ./conformance/match ./conformance/requirements ./docs \
 	./conformance/internal/sweep/judge ./conformance/internal/sweep/testcase \
 	./doctor/internal/app/... ./doctor/internal/libraries ./doctor/internal/model ./internal/checkid ./internal/members/javahash \
-	./internal/launch/archive ./internal/mutants ./internal/redact ./internal/release ./internal/spring ./internal/suggest \
+	./internal/launch/archive ./internal/mutants ./internal/redact ./internal/release ./internal/spring ./internal/plaintext/suggest \
 	./internal/test/architecture ./internal/upgrade/plan ./internal/upgrade/runbook ./internal/yamlfile ./refserver/behaviour/... \
 	./refserver/internal/httpapi/jackson ./refserver/internal/java ./refserver/internal/paramcheck ./refserver/internal/table ./wire/api
 # The official Go client replaces its connection without a lock.

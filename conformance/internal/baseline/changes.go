@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate"
 )
 
 // Kind is the way in which an answer has changed.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate"
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 )
 
 // Replacements describes some changes without their case, so that one entry can accept them everywhere.

@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate"
 )
 
 // Facts has the values of an answer by their paths, such as "hosts[{address} 11].weight". A list has the empty value, and each of its

@@ -3,7 +3,7 @@ package suspect
 import (
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/internal/release/gate/lists"
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

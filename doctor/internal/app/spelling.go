@@ -10,8 +10,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/doctor/internal/app/springboot"
 	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
 	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext/suggest"
 	"github.com/nacos-tck/nacos-tck/internal/spring"
-	"github.com/nacos-tck/nacos-tck/internal/suggest"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
 )
 

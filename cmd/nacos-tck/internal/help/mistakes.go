@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
-	"github.com/nacos-tck/nacos-tck/internal/suggest"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext/suggest"
 )
 
 // flagError explains a flag that cannot be parsed. For one that does not exist, it names a similar flag of the command,

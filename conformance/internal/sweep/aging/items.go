@@ -37,8 +37,9 @@ type Item struct {
 	// Given creates the item and all twins. Before follows for the item and the twins that are treated alike.
 	Given  []string `yaml:"given"`
 	Before []string `yaml:"before"`
-	// EarlierGiven, unless nil, replaces Given for a baseline of the releases up to 0.8.0.
+	// EarlierGiven and EarlierTwins, unless nil, replace Given and Twins for a baseline of the releases up to 0.8.0.
 	EarlierGiven []string `yaml:"earlierGiven" json:"-"`
+	EarlierTwins []string `yaml:"earlierTwins" json:"-"`
 	// Watched are the reads that are sent often, and for the twins too.
 	Watched []string `yaml:"watched"`
 	// Repeats are sent for the item every few seconds.
@@ -98,12 +99,17 @@ func (item *Item) Check() string { return item.Requirement() + "." + item.Name }
 
 // under returns the item as a baseline with some rules has it.
 func (item *Item) under(rules baseline.Rules) *Item {
-	if item.EarlierGiven == nil || !rules.HasEarlierSetUps() {
+	if !rules.HasEarlierSetUps() {
 		return item
 	}
 
 	earlier := *item
-	earlier.Given = item.EarlierGiven
+	if item.EarlierGiven != nil {
+		earlier.Given = item.EarlierGiven
+	}
+	if item.EarlierTwins != nil {
+		earlier.Twins = item.EarlierTwins
+	}
 	return &earlier
 }
 

@@ -136,7 +136,9 @@ running:
   - name: tcp-check
     period: 20s
     with: &tcp ephemeral=false serviceType=false healthy=false clientId={ip}:11#false healthChecker={"type":"TCP"}
-    twins: *all
+    # Checks over TCP in two namespaces disturb each other, as the next item explains. That item has the twin in another namespace.
+    twins: [group, cluster]
+    earlierTwins: *all
     given: &probed [register, pause, "update-cluster checkPort={endpoint}"]
     watched: [get-instance]
     stages: &outage
@@ -232,7 +234,8 @@ restarted:
   - name: tcp-check
     period: 20s
     with: *tcp
-    twins: [namespace]
+    twins: [group]
+    earlierTwins: [namespace]
     given: [create-service, pause, "update-cluster checkPort={endpoint}", pause, register]
     before: [open-port]
     watched: [get-instance]

@@ -7,7 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate"
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate"
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 )
 
 // widespread finds the changes that many routes share, while the run is under way.

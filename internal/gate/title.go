@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate/lists"
 )
 
 // claim is one sentence about an entry. It has differences of which each proves a part of that sentence, the best example first.

@@ -3,8 +3,8 @@ package gate
 import (
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/release/gate/lists"
 )
 
 // This file is about a header or a property that changes on many routes, as after an upgrade of a framework.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/internal/suggest"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext/suggest"
 )
 
 func TestNearest(t *testing.T) {

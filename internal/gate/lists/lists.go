@@ -9,7 +9,13 @@ import (
 
 // Filter returns the wanted items.
 func Filter[T any](all []T, isWanted func(T) bool) []T {
-	return slices.DeleteFunc(slices.Clone(all), func(item T) bool { return !isWanted(item) })
+	wanted := all[:0:0] // an empty list stays a list in JSON
+	for _, item := range all {
+		if isWanted(item) {
+			wanted = append(wanted, item)
+		}
+	}
+	return wanted
 }
 
 // GroupBy keeps the order in which the keys and the items come.

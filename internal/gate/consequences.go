@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/internal/release/gate/lists"
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 )
 
 // A build loses the guard that has refused a write. The write then gets another status, and each later read shows other values, times

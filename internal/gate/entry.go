@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/release/gate/lists"
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 )
 
 // Entry is one change: all that one edit of the server has probably changed.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/release/gate/lists"
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 )
 
 // explain finds the differences that only follow from other differences. Each step leaves the results of the steps before it alone.
