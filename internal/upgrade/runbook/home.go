@@ -3,6 +3,7 @@ package runbook
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -20,12 +21,16 @@ type Home struct {
 	Names []string
 	// Image is the image that the nodes run.
 	Image string
+	// NeedsFixedTag is true if the pods have the tag "latest". Image then has the tag of their version.
+	NeedsFixedTag bool
 	// Addresses lead to the nodes from this machine, and Port is the main port inside a container.
 	Addresses  []string
 	Port       int
 	Database   deployment.Database
 	IsEmbedded bool
 }
+
+var latestImage = regexp.MustCompile(`(^|/)[^/:@]+(:latest(-slim)?)?$`)
 
 // HomeOf describes the servers of a version. The home can be nil.
 func HomeOf(home *plan.Home, version string) Home {
@@ -50,6 +55,12 @@ func HomeOf(home *plan.Home, version string) Home {
 		h.Platform = StatefulSet
 	case first.IsContainer:
 		h.Platform = Compose
+	}
+
+	// Kubernetes pulls such an image for each new pod, so a rollback to it would start the newest release on the old data.
+	if h.Platform == StatefulSet && latestImage.MatchString(h.Image) {
+		h.NeedsFixedTag = true
+		h.Image = deployment.ImageOf(h.Image, version)
 	}
 
 	for _, n := range nodes {

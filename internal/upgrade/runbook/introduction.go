@@ -102,9 +102,10 @@ func (r Runbook) names(prefix string, first int) string {
 func (r Runbook) images() []string {
 	image := r.home().Image
 	versions := r.versions()
+	advice := when(r.home().NeedsFixedTag, "; save your data and give them this tag first, because latest is no way back")
 
 	return []string{
-		"OLD=" + shellWord(cmp.Or(image, deployment.ImageOf("", versions[0]))) + "  # the image that the nodes run",
+		"OLD=" + shellWord(cmp.Or(image, deployment.ImageOf("", versions[0]))) + "  # the image that the nodes run" + advice,
 		"NEW=" + shellWord(deployment.ImageOf(image, versions[1])) + "  # the image of the step; in the next step, this is OLD",
 	}
 }
