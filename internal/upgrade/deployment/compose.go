@@ -65,6 +65,13 @@ type service struct {
 		HostIP                      string `json:"host_ip"`
 	}
 	Volumes, Configs, Secrets []struct{ Type, Source, Target string }
+
+	User        any
+	IsReadOnly  any `json:"read_only"`
+	MemoryLimit any `json:"mem_limit"`
+	Deploy      struct {
+		Resources struct{ Limits struct{ Memory any } }
+	}
 }
 
 // newProject reads the file .env of a folder.
@@ -394,6 +401,7 @@ func (p *project) container(name string) *Node {
 	n.addVariables(p.file, p.valuesOf(s.Environment))
 	n.runCommand(s.commandLine())
 	n.Probes = p.healthCheck(n)
+	s.addRestrictions(n)
 
 	var shared []volume
 	for _, from := range s.VolumesFrom {

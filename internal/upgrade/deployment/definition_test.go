@@ -109,6 +109,6 @@ func TestAProbeHasNoSecretOfItsCommand(t *testing.T) {
 		random.Shuffle(len(words), func(i, j int) { words[i], words[j] = words[j], words[i] })
 
 		command := "curl " + strings.Join(words, " ")
-		NewWithT(t).Expect(NewNode().parseProbe(command)).To(Equal(Probe{Program: "curl", Port: 8848, Path: "/a"}), command)
+		NewWithT(t).Expect(NewNode().parseProbe(command)).To(Equal(Probe{Program: "curl", Scheme: "http", Port: 8848, Path: "/a"}), command)
 	}
 }

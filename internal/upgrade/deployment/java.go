@@ -22,6 +22,8 @@ var (
 		`UseGCLogFileRotation|NumberOfGCLogFiles|GCLogFileSize|PrintHeapAtGC|PrintTenuringDistribution|UseCGroupMemoryLimitForHeap)\b`)
 	otherCollector = regexp.MustCompile(`^-XX:\+Use(G1|Parallel|ParallelOld|Serial)GC$`)
 	heapSize       = regexp.MustCompile(`^(\d{1,12})([kmg]?)$`)
+	// wrongSize matches a fraction, a unit of Kubernetes or Compose, and quotes that have become a part of the value.
+	wrongSize = regexp.MustCompile(`(?i)^(\d+\.\d+[kmg]?|[\d.]+[kmg](i|b|ib)|["']\d+[kmg]["'])$`)
 )
 
 // RefusedOptions returns the options in a variable with which the Java of the image does not start, without their values.
@@ -46,10 +48,31 @@ func (s *Server) RefusedOptions(variable string) (refused []string) {
 	return refused
 }
 
+// RefusedSizes returns the variables with a size that Java does not take. The script passes the sizes of the metaspace only in a cluster.
+func (s *Server) RefusedSizes() (refused []string) {
+	if !imagesWithUsualHeap.Contain(s.Version) {
+		return nil
+	}
+
+	names := []string{"JVM_XMS", "JVM_XMX", "JVM_XMN"}
+	if s.Facts.Mode.Is(Cluster) {
+		names = append(names, "JVM_MS", "JVM_MMS")
+	}
+
+	for _, name := range names {
+		size := s.heapBytes(name)
+		lacksUnit := (name == "JVM_XMS" || name == "JVM_XMX") && size > 0 && size < 1<<20
+		if lacksUnit || wrongSize.MatchString(s.Node.Variables[name].Text) {
+			refused = append(refused, name)
+		}
+	}
+	return refused
+}
+
 // HasTooLargeInitialHeap reports whether JVM_XMS is above JVM_XMX. That happens if the user lowers only the maximum.
 func (s *Server) HasTooLargeInitialHeap() bool {
 	most := s.heapBytes("JVM_XMX")
-	return imagesWithUsualHeap.Contain(s.Version) && most > 0 && s.heapBytes("JVM_XMS") > most
+	return imagesWithUsualHeap.Contain(s.Version) && most >= 1<<20 && s.heapBytes("JVM_XMS") > most
 }
 
 // heapBytes returns 0 for a size that is not known.
@@ -59,9 +82,8 @@ func (s *Server) heapBytes(variable string) float64 {
 		size = strings.ToLower(v.Text)
 	}
 
-	found := heapSize.FindStringSubmatch(size)
-	if found == nil {
+	if !heapSize.MatchString(size) {
 		return 0
 	}
-	return float64(numberOf(found[1])) * map[string]float64{"": 1, "k": 1 << 10, "m": 1 << 20, "g": 1 << 30}[found[2]]
+	return bytesOf(size)
 }

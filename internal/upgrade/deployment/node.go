@@ -63,6 +63,9 @@ type Node struct {
 	userFiles map[string]userFile
 	// published has the outer ports of all services of a Compose project.
 	published map[Address]int
+	// restrictions and memoryLimit are from the definition of a container. The limit is in bytes, or 0.
+	restrictions []string
+	memoryLimit  float64
 	// members is the text of membersFile.
 	members       string
 	hasPeerFinder bool

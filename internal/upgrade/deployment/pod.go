@@ -19,6 +19,7 @@ type podSpec struct {
 	EnableServiceLinks *bool          `yaml:"enableServiceLinks"`
 	HostNetwork        bool           `yaml:"hostNetwork"`
 	Volumes            []podVolume
+	Security           securityContext `yaml:"securityContext"`
 }
 
 type projection struct {
@@ -56,6 +57,9 @@ type podContainer struct {
 		ContainerPort string `yaml:"containerPort"`
 		HostPort      string `yaml:"hostPort"`
 	}
+
+	Security  securityContext `yaml:"securityContext"`
+	Resources struct{ Limits struct{ Memory string } }
 
 	Startup   *podProbe `yaml:"startupProbe"`
 	Liveness  *podProbe `yaml:"livenessProbe"`
@@ -124,6 +128,7 @@ func (p pod) container(c podContainer) *Node {
 	}
 	n.mount(volumes)
 	n.Probes = c.probes(n)
+	p.addRestrictions(n, c)
 	if p.running == nil { // otherwise the files of the running pod, which come later, can name any variable
 		n.dropUnusedLinks()
 	}

@@ -19,8 +19,10 @@ type Probe struct {
 	Path string
 	// Program is what a command runs to ask the server.
 	Program string
-	// ReadsBody is true if another program judges the answer, whatever its status is.
-	ReadsBody bool
+	// ReadsBody is true if another program judges the answer. With IgnoresStatus, that program can also accept an error.
+	ReadsBody, IgnoresStatus bool
+	// Scheme is "http" or "https", and empty for a probe that sends no request.
+	Scheme string
 	// IsAwaited is false for a health check on which no other service depends.
 	IsAwaited bool
 }
@@ -31,7 +33,7 @@ type podProbe struct {
 	Exec struct{ Command []string }
 }
 
-type probeTarget struct{ Host, Port, Path string }
+type probeTarget struct{ Host, Port, Path, Scheme string }
 
 func (c podContainer) probes(n *Node) (all []Probe) {
 	byName := map[string]*podProbe{"startupProbe": c.Startup, "livenessProbe": c.Liveness, "readinessProbe": c.Readiness}
@@ -51,6 +53,7 @@ func (c podContainer) probes(n *Node) (all []Probe) {
 		if defined.HTTP != nil {
 			route, _, _ := strings.Cut(defined.HTTP.Path, "?")
 			p.Path = "/" + strings.TrimPrefix(route, "/")
+			p.Scheme = strings.ToLower(cmp.Or(defined.HTTP.Scheme, "http"))
 		}
 		all = append(all, p)
 	}
@@ -81,6 +84,12 @@ var (
 	account       = regexp.MustCompile(`\s-(u|-user)\s+\S+`)
 	hasMoreSteps  = regexp.MustCompile(`\|\||&&|[;\n]\s*\S|\$\(`)
 	failsOnStatus = regexp.MustCompile(`\bwget\b|\s-(-fail|[a-zA-Z]*f)`)
+	// needsOutput matches a last step that fails without input, and seeksHealth a search for the word with which a route says "healthy".
+	needsOutput = regexp.MustCompile(`\|\s*grep\s+(-[qiEF]+\s+)*[^-|\s][^|]*$`)
+	seeksHealth = regexp.MustCompile(`(/actuator/health\b[^|]*\|\s*grep\s+(-[qi]+\s+)*['"]?UP|` +
+		`/v1/console/health/[^|]*\|\s*grep\s+(-[qi]+\s+)*['"]?OK)['"]?\s*$`)
+	// printsStatus matches the ways in which a failed request still has output.
+	printsStatus = regexp.MustCompile(`2>&1|\s-([a-zA-Z]*[wiID]|-write-out|-head|-include|-fail-with-body)\b.*\|`)
 )
 
 // parseProbe understands one call of curl, wget or nc. It never runs the command.
@@ -106,11 +115,24 @@ func (n *Node) parseProbe(command string) Probe {
 	}
 
 	p := Probe{Program: found[1], Port: numberOf(found[3])}
-	needsSuccess := failsOnStatus.MatchString(command)
-	if isHTTP && (needsSuccess || strings.Contains(command, "|")) {
-		p.Path = cmp.Or(found[4], "/")
-		p.ReadsBody = !needsSuccess
+	if !isHTTP {
+		return p
 	}
+
+	p.Scheme = "http"
+	if strings.Contains(command, "https://") {
+		p.Scheme = "https"
+	}
+
+	needsSuccess := failsOnStatus.MatchString(command)
+	isPiped := strings.Contains(command, "|")
+	if needsSuccess || isPiped {
+		p.Path = cmp.Or(found[4], "/")
+	}
+
+	// The exit code of a pipeline is that of its last program.
+	p.ReadsBody = isPiped && !seeksHealth.MatchString(command)
+	p.IgnoresStatus = p.ReadsBody && (!needsSuccess || !needsOutput.MatchString(command) || printsStatus.MatchString(command))
 	return p
 }
 

@@ -41,6 +41,7 @@ var finders = map[string]finder{
 
 	schemaProbe: incompleteSchema, "unpublished ports": unpublishedPorts, "failing probes": failingProbes,
 	"missing file": missingFile, "mounted jar": mountedJar, "old Derby schema": oldDerbySchema, "ignored file": ignoredFile,
+	"refused sizes":    refusedSizes,
 	"unread overrides": unreadOverrides, "Java options": refusedOptions, "heap": tooLargeHeap, "data without a volume": dataWithoutVolume,
 }
 

@@ -68,6 +68,10 @@ func failingProbes(u transition, names []string) (all []cause) {
 		case c.holds == no && p.Program != "" && p.Program != "curl" && imagesWithOnlyCurl.Contain(u.to.inTable()):
 			c.holds = maybe
 			c.evidence = fmt.Sprintf("%s runs %s, which the Dockerfile of %s does not install", p.Name, p.Program, u.to)
+		case p.Scheme == "https" && !u.hasTLSSettings():
+			c.evidence = p.Name + " uses HTTPS, and no setting below server.ssl was found"
+		case c.holds == maybe && p.ReadsBody:
+			c.evidence = p.Name + " passes the answer to another program, whose result is not known"
 		default:
 			c.evidence = fmt.Sprintf("%s asks :%d%s; %s answers :%d%s", p.Name, p.Port, p.Path, u.to, u.after.Facts.MainPort(), u.probePath(p))
 		}
@@ -114,18 +118,35 @@ func (u transition) answers(p deployment.Probe) truth {
 		return maybe
 	case !isOpen:
 		return min(maybe, truthOf(u.after.Node.SharesNetwork || u.after.Facts.Port.DependsOn+console.doubt != "" || u.namesPort(p.Port)))
+	case p.Scheme == "":
+		return yes
+	case p.IgnoresStatus || u.hasTLSSettings():
+		return maybe
+	case p.Scheme == "https":
+		return min(maybe, u.knowsAllSources().not())
+	case p.Port != main && !isConsole: // the other ports speak gRPC, which some versions of curl take for an answer
+		return min(maybe, truthOf(p.Path == ""))
 	case p.Path == "":
 		return yes
-	case p.Port != main && !isConsole: // the other ports speak gRPC
-		return no
 	case p.ReadsBody:
-		return max(maybe, u.servesPath(p.Path, isConsole))
+		return min(maybe, u.servesPath(p.Path, isConsole))
 	}
 	return u.servesPath(p.Path, isConsole)
 }
 
-// namesPort reports whether a further setting has a port, as for Istio or the registry of MCP servers.
+// hasTLSSettings reports whether Spring may serve HTTPS in place of HTTP.
+func (u transition) hasTLSSettings() bool {
+	return u.property("server.ssl.key-store", "server.ssl.certificate", "server.ssl.bundle").isSet
+}
+
+// namesPort reports whether a further setting has a port, as for Istio or the registry of MCP servers. An agent of Java can open any port.
 func (u transition) namesPort(port int) bool {
+	for _, v := range u.after.Node.Variables {
+		if strings.Contains(v.Text, "-javaagent:") {
+			return true
+		}
+	}
+
 	return slices.ContainsFunc(u.after.AllNames(), func(name string) bool {
 		return strings.HasSuffix(name, ".port") && name != "nacos.console.port" && portOr(u.property(name).text, 0) == port
 	})

@@ -71,6 +71,17 @@ func TestHealthChecks(t *testing.T) {
 		{"2.5.1", "nc -z -w 2 localhost 9848", "", startsYes},
 		{"1.4.8", "echo > /dev/tcp/127.0.0.1/9848", "", startsNo},
 		{"3.2.2", "wget -q http://localhost:8080/", "", startsUnknown},
+		{"2.5.1", "curl -fk https://localhost:8848/nacos/", "", startsNo},
+		{"2.5.1", "curl -fk https://localhost:8848/nacos/", "SERVER_SSL_KEYSTORE=a", startsUnknown},
+		{"2.5.1", old, "SERVER_SSL_KEY_STORE=a", startsUnknown},
+		{"2.5.1", "curl localhost:9848", "", startsUnknown},
+		{"2.5.1", curl + "9404/metrics", "JAVA_OPT=-javaagent:a.jar=9404:a.yaml", startsUnknown},
+		{"2.5.1", curl + "8848/nacos/actuator/health | grep -q UP || exit 1", "", startsYes},
+		{"2.5.1", old + " | grep OK", "", startsYes},
+		{"2.5.1", old + " | grep UP", "", startsUnknown},
+		{"3.0.3", old + " | grep UP", "", startsNo},
+		{"3.0.3", old + " | cat", "", startsUnknown},
+		{"3.0.3", old + " -v 2>&1 | grep HTTP", "", startsUnknown},
 		{"2.5.1", "curl -f http://proxy:80/", "", startsUnknown},
 	} {
 		file := definition(c.variable, "") + "    healthcheck: {test: '" + c.command + "'}\n  shop: {depends_on: {a: {condition: service_healthy}}}"
@@ -88,6 +99,7 @@ func TestProbesOfAPod(t *testing.T) {
 	for rest, problems := range map[string]string{
 		"startupProbe: {httpGet: {port: web, path: nacos/v2/console/health/readiness}}}": "",
 		"livenessProbe: {httpGet: {port: web, path: /nacos/v3/admin/core/state}}}":       "probe",
+		"livenessProbe: {httpGet: {port: web, path: /nacos/, scheme: HTTPS}}}":           "probe",
 		"readinessProbe: {tcpSocket: {port: 8080}}}":                                     "probe",
 		"readinessProbe: {tcpSocket: {port: 8080}}}, {image: nginx}":                     "",
 	} {

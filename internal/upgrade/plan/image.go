@@ -139,6 +139,18 @@ func refusedOptions(u transition, variables []string) (all []cause) {
 	return all
 }
 
+func refusedSizes(u transition, _ []string) (all []cause) {
+	if !u.isDefined() {
+		return nil
+	}
+
+	for _, name := range u.after.RefusedSizes() {
+		edits := u.setVariable(name, "<a whole number with m or g, such as 512m>")
+		all = append(all, cause{holds: u.hasOfficialStart(), name: name, evidence: name + " is not a size that Java takes", edits: edits})
+	}
+	return all
+}
+
 func tooLargeHeap(u transition, _ []string) []cause {
 	if !u.isDefined() || !u.after.HasTooLargeInitialHeap() {
 		return nil

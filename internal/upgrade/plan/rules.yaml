@@ -395,6 +395,13 @@ rules:
     title: The new image ignores a mounted file, whatever settings it has.
     next: Move its settings to the variables of the container or to conf/application.properties, and remove the mount.
     source: docker-startup.sh of the images; nacos-group/nacos-docker#188
+  - id: java-options
+    probe: refused sizes
+    consequence: does not start
+    summary: Java refuses the size in {names}
+    title: Java refuses a size with a fraction, with quotes, or with a unit such as Gi or MB. A number without a unit means bytes.
+    next: Write a whole number with m or g, such as 512m.
+    source: measured on Java 17; docker-startup.sh of the images
   - &probe
     id: probe
     probe: failing probes

@@ -41,7 +41,7 @@ func (u transition) unexaminedForStart() (names []string) {
 		names = append(names, fmt.Sprintf("how %s reads settings", u.to))
 	}
 
-	names = withNew(names, slices.Concat(u.after.Unread(), u.after.UnreadForScript()))
+	names = withNew(names, slices.Concat(u.after.Unread(), u.after.UnreadForScript(), u.after.Restrictions()))
 	for _, f := range u.after.Facts.All() {
 		if f.DependsOn != "" && (f.Name != "members" || u.members() == 0) {
 			names = withNew(names, []string{f.DependsOn})

@@ -61,6 +61,11 @@ func TestTheStartDoesNotDependOnTheOldVersion(t *testing.T) {
 		{to: "2.5.1", variables: "SPRING_DATASOURCE_PLATFORM=mysql", cause: "MYSQL_SERVICE_HOST"},
 		{to: "2.5.1", variables: "MODE=cluster", cause: "MYSQL_SERVICE_HOST"},
 		{to: "2.5.1", variables: "MODE=cluster MYSQL_SERVICE_HOST=a MYSQL_SERVICE_DB_NAME=b", cause: "SPRING_DATASOURCE_PLATFORM"},
+		{to: "2.5.1", variables: "JVM_XMX=2Gi", cause: "JVM_XMX"},
+		{to: "2.5.1", variables: "JVM_XMX=2048", cause: "size in JVM_XMX"},
+		{to: "3.2.2", variables: `JVM_XMS="256m"`, cause: "JVM_XMS"},
+		{to: "3.2.2", variables: "JVM_XMN=0.5g", cause: "JVM_XMN"},
+		{to: "3.2.2", variables: "JVM_XMX=2G JVM_MS=128Mi"},
 		{to: "2.5.1", variables: "JVM_XMX=512m", cause: "JVM_XMS"},
 		{to: "2.5.1", variables: "JVM_XMX=1024M JAVA_OPT=-XX:+UseConcMarkSweepGC"},
 		{to: "3.2.2", variables: "JAVA_OPT=-XX:+UseConcMarkSweepGC", cause: "JAVA_OPT"},
@@ -95,6 +100,32 @@ func TestTheVerdictNamesWhatWasNotExamined(t *testing.T) {
 		p := NewPlan(withFiles(t, append([]string{"compose.yaml"}, files...)...), mustParse(t, "2.4.3"), mustParse(t, "2.5.1"))
 		NewWithT(t).Expect(p.verdict()).To(MatchRegexp("not known whether it starts.*" + name))
 		NewWithT(t).Expect(p.ShortText()).NotTo(ContainSubstring("No problem was found"))
+	}
+}
+
+func TestTheVerdictNamesRestrictions(t *testing.T) {
+	service := definition("", "") + "    "
+	pod := func(variable, container, spec string) string {
+		return "kind: ConfigMap\nmetadata: {name: c}\ndata: {a: b}\n---\nkind: Pod\nspec: {containers: [{image: nacos-server, " +
+			"env: [{name: MODE, value: standalone}, " + variable + "], " + container + "}], " + spec + "}"
+	}
+
+	for _, c := range []struct{ file, name string }{
+		{service + "read_only: true", "read_only"},
+		{service + "user: 1000", "a user other than root"},
+		{service + "user: '0:0'", ""},
+		{service + "mem_limit: 256mb", "a memory limit below JVM_XMX"},
+		{service + "deploy: {resources: {limits: {memory: 0.5G}}}", "a memory limit below JVM_XMX"},
+		{pod("", "resources: {limits: {memory: 128Mi}}", ""), "a memory limit below JVM_XMX"},
+		{pod("", "resources: {limits: {memory: 1.5Gi}}", ""), ""},
+		{pod("", "securityContext: {readOnlyRootFilesystem: true}", ""), "readOnlyRootFilesystem"},
+		{pod("", "", "securityContext: {runAsNonRoot: true, runAsUser: 1}"), "runAsNonRoot, runAsUser"},
+		{pod("", "securityContext: {runAsUser: 0}", "securityContext: {runAsUser: 1}"), ""},
+		{pod("{name: TZ, valueFrom: {configMapKeyRef: {name: c, key: tz}}}", "", ""), "the key tz of the ConfigMap c"},
+		{pod("{name: TZ, valueFrom: {configMapKeyRef: {name: c, key: tz, optional: true}}}", "", ""), ""},
+	} {
+		p := NewPlan(withFiles(t, "a.yaml", c.file), mustParse(t, "2.4.3"), mustParse(t, "2.5.1"))
+		NewWithT(t).Expect(strings.Join(p.StartDependsOn, ", ")).To(Equal(c.name), c.file)
 	}
 }
 
