@@ -86,7 +86,7 @@ func (f *upgradeFlags) registerModes(c *cobra.Command) {
 	})
 	f.Target.AddGroup(c, "Rehearsing or watching", func(flags *pflag.FlagSet) {
 		flags.StringVar(&r.To, "to", "", "new `version`, of the same kind as --from; with --target, the one that all nodes must report at the end")
-		flags.BoolVar(&r.Freeze, "freeze", false, "nobody changes the data meanwhile, so fail for each change, also if it was published")
+		flags.BoolVar(&r.Freeze, "freeze", false, "fail on any change of data, even a publication")
 		flags.BoolVar(&r.NoConformance, "no-conformance", false, "do not run the conformance checks before and after, which take minutes")
 		flags.BoolVar(&r.PersistentWrites, "persistent-writes", false,
 			"also write persistent instances during an upgrade from 1.x, which can stop Raft on all nodes for good")
