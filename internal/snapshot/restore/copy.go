@@ -30,6 +30,8 @@ type Copy struct {
 	moved map[snapshot.Key]bool
 	// settings outlast their items, and no catch-up reads them. See expiring.go.
 	settings map[snapshot.Key]copiedSetting
+	// others have the settings of the records for other addresses, if no record is for these addresses.
+	others []*Copy
 }
 
 // copyHead is all of a Copy but its items.
@@ -107,8 +109,15 @@ func FindCopy(dir string, source snapshot.Snapshot, target []string) (*Copy, err
 		isOfSource := haveOneInCommon(stored.Source, c.head.Source) || len(stored.Source)+len(c.head.Source) == 0
 		if isOfSource && haveOneInCommon(stored.Target, target) {
 			c.adopt(file, stored)
+			c.others = nil
 			break
 		}
+
+		other := NewCopy()
+		other.file = file
+		other.head = stored.copyHead
+		other.adoptSettings(stored)
+		c.others = append(c.others, other)
 	}
 
 	return c, nil

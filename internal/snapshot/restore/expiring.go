@@ -1,6 +1,7 @@
 package restore
 
 import (
+	"fmt"
 	"cmp"
 	"maps"
 	"slices"
@@ -126,6 +127,27 @@ func (c *Copy) ExpiredSettings(source, target snapshot.Snapshot) (all []ExpiredS
 	}
 
 	return all
+}
+
+// CheckOtherRecords returns an error if a record for other addresses may be of the same move, and shows a lost setting. That happens
+// if a user writes localhost for a server that a restore has reached as 127.0.0.1. The signs are a common node, or that the target
+// has the service of the setting. Neither is a proof, so the user must decide.
+func (c *Copy) CheckOtherRecords(source, target snapshot.Snapshot) error {
+	services := target.ServicesByKey()
+
+	for _, other := range c.others {
+		sharesNode := haveOneInCommon(other.head.Source, c.head.Source) || haveOneInCommon(other.head.Target, c.head.Target)
+		mayBeLostHere := func(s ExpiredSetting) bool {
+			_, hasService := services[s.Owner()]
+			return s.IsLost && (sharesNode || hasService)
+		}
+
+		if slices.ContainsFunc(other.ExpiredSettings(source, target), mayBeLostHere) {
+			return fmt.Errorf("a restore from %s to %s has copied settings that both clusters lack: use those addresses if they are of these clusters, "+
+				"and else move %s away", strings.Join(other.head.Source, ","), strings.Join(other.head.Target, ","), other.file)
+		}
+	}
+	return nil
 }
 
 func (s copiedSetting) fields() []string {

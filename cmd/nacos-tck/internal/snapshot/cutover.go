@@ -176,6 +176,9 @@ func (c Command) readClusters(ctx context.Context, oldURLs, newURLs string) (fou
 // addRecord adds what the restores from this machine know about the two clusters.
 func (c Command) addRecord(found *cutover.Clusters) {
 	copied, err := findCopy(found.Old, found.New.Addresses())
+	if err == nil {
+		err = copied.CheckOtherRecords(found.Old, found.New)
+	}
 	if err != nil {
 		found.Unread = append(found.Unread, "whether copied settings are lost, or users still have random passwords: "+err.Error())
 	}
