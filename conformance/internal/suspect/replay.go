@@ -38,7 +38,8 @@ func (l *List) NextReplay(placeOf func(check string) string) Round {
 	waiting := lists.Filter(l.repeated, (*suspect).needsReplay)
 	l.current = forOneRun(lists.Filter(waiting, func(s *suspect) bool { return placeOf(s.Check) == placeOf(waiting[0].Check) }))
 
-	round := rounds[0]
+	// One replay can clear a suspect, and the first round has too few attempts to tell a frequent fault from chance.
+	round := rounds[1]
 	round.Cases = casesOf(l.current)
 	return round
 }

@@ -1,6 +1,7 @@
 package suspect
 
 import (
+	"slices"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -51,4 +52,33 @@ func TestSingleCasesDoNotRepeatAWholeCheck(t *testing.T) {
 	own := &suspect{Suspect: reports.Suspect{Check: "a"}, kind: newFailure}
 	other := &suspect{Suspect: reports.Suspect{Check: "b"}, kind: newFailure}
 	NewWithT(t).Expect(forOneRun([]*suspect{own, answer, other})).To(ConsistOf(answer, other))
+}
+
+func TestAReplayHasEnoughAttemptsToTellTheBuildsApart(t *testing.T) {
+	failure := reports.CheckResult{ID: "a", Verdict: reports.Fail, Code: "never", Expectation: reports.Standing{Status: reports.Unexpected}}
+	failing := func(ofEight, times int) []reports.CheckResult {
+		results := slices.Repeat([]reports.CheckResult{{ID: "a", Verdict: reports.Pass}}, times)
+		for i := range times * ofEight / 8 {
+			results[i] = failure
+		}
+		return results
+	}
+
+	// The keys are the failures in eight attempts, on the new build and on the old build.
+	for failures, decision := range map[[2]int]reports.Decision{
+		{5, 0}: reports.DecisionChanged,
+		{7, 2}: reports.DecisionChanged,
+		{5, 4}: reports.DecisionVaries,
+		{1, 0}: reports.DecisionNotReproduced,
+	} {
+		l := NewList(&reports.Baseline{}, true)
+		l.Next(&reports.Run{Baseline: &reports.BaselineRun{}, Checks: []reports.CheckResult{failure}})
+		l.Count(failing(0, 8), failing(0, 8))
+
+		for range mostReplays {
+			round := l.NextReplay(func(string) string { return "" })
+			l.CountReplay(failing(failures[0], round.Times), failing(failures[1], round.Times))
+		}
+		NewWithT(t).Expect(l.Decided()).To(ConsistOf(HaveField("Decision", decision)), "%v", failures)
+	}
 }
