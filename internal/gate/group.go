@@ -15,6 +15,8 @@ type trait struct {
 	needsEarlierRequests bool
 	// widespread is the name of a header or a property.
 	widespread string
+	// isWidespread outlasts all merges, so that a user who accepts such an entry accepts no status and no lost data.
+	isWidespread bool
 	// access says whether a request is now allowed or forbidden.
 	access string
 	// newError and oldError are the gist of an error that has appeared or gone.
@@ -106,7 +108,7 @@ func (d *Member) trait(isNewError map[string]bool, isLostError map[[2]string]boo
 	case d.Answer == nil:
 		return trait{cause: d.phraseWithoutAnswers().verb}
 	case d.isWidespread:
-		return trait{widespread: a.Property}
+		return trait{widespread: a.Property, isWidespread: true}
 	case (impact == AccessRefused && a.IsOfCaller) || (impact == AccessAllowed && (a.IsOfCaller || a.IsProtected)):
 		return trait{access: fmt.Sprint(impact), operation: a.Operation}
 	case d.blamesWrite && a.isOfItems():
@@ -153,6 +155,7 @@ func (g *groups) merged(widen func(trait, []*Member) trait) *groups {
 	for i, t := range g.traits {
 		shared := widen(t, g.members[i])
 		shared.word = t.word
+		shared.isWidespread = t.isWidespread
 		shared.needsEarlierRequests = t.needsEarlierRequests
 		wider.add(shared, g.members[i]...)
 	}

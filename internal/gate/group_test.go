@@ -224,3 +224,13 @@ func TestAnOpenRouteExplainsNoCheckThatHasItInTheSetUp(t *testing.T) {
 		Result{Check: "refused", IsAboutAccess: true, Evidence: []Exchange{put}, Impact: AccessRefused})
 	NewWithT(t).Expect(entries[0].Results).To(ConsistOf("subject"))
 }
+
+func TestAWidespreadChangeSharesNoEntryWithLostData(t *testing.T) {
+	for _, lost := range [][3]string{{"weight", "2", ""}, {"weight", "2", "1"}} {
+		all := newHeader("new", "abcde")
+		for _, d := range all {
+			all = append(all, changed(d.Route, d.Route, lost[0], lost[1], lost[2]))
+		}
+		NewWithT(t).Expect(sentencesOf(all...)).To(HaveLen(2), "%v", lost)
+	}
+}

@@ -46,7 +46,7 @@ func (c Change) Replacement() (_ gate.Replacement, exists bool) {
 }
 
 // mayLoseData is true for a change of what users have stored, of a whole list or object, or of what tells a success from an error.
-// It is also true if any other value is now empty. All compared headers but one describe the stored configuration.
+// It is also true if any other value is now empty, 0 or false. All compared headers but one describe the stored configuration.
 func (c Change) mayLoseData() bool {
 	name := compare.PropertyOf(general(c.Path))
 
@@ -62,7 +62,7 @@ func (c Change) mayLoseData() bool {
 	}
 
 	// The lists of names do not know the data of every route. So only the envelope of an answer can lose a value without losing data.
-	isEmptied := slices.Contains([]string{"", "null", `""`}, c.New)
+	isEmptied := slices.Contains([]string{"", "null", `""`, "0", "false"}, c.New)
 	return isUserData(name) || (isEmptied && !slices.Contains(envelopeProperties, c.Path))
 }
 

@@ -27,6 +27,8 @@ func TestOnlyTheFormOfAnAnswerCanBeAcceptedEverywhere(t *testing.T) {
 		{`{"weight":2}`, `{"weight":1}`, `[]`},
 		{`{"owner":"a"}`, `{}`, `[]`},
 		{`{"owner":"a"}`, `{"owner":""}`, `[]`},
+		{`{"downloads":3}`, `{"downloads":0}`, `[]`},
+		{`{"online":true}`, `{"online":false}`, `[]`},
 		{`{"list":["a"]}`, `{"list":[]}`, `[]`},
 		{`{"list":[]}`, `{"list":null}`, `[]`},
 		{`{"at":"{time, unchanged}"}`, `{"at":"{time}"}`, `[]`},
