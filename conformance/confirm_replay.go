@@ -3,6 +3,7 @@ package conformance
 import (
 	"context"
 	"maps"
+	"slices"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
@@ -19,6 +20,9 @@ func (c *confirmation) askMainServer(ctx context.Context) {
 	if c.options.Fresh == nil { // all repetitions are on that server anyway
 		return
 	}
+	if c.mayHaveRestarted() { // a restart ends most damage, so a pass would prove nothing
+		return
+	}
 
 	main := newSchedule(c.log)
 	round := c.suspects.ToAskAgain(reports.Assemble(c.log), main.canAskAgain)
@@ -33,6 +37,18 @@ func (c *confirmation) askMainServer(ctx context.Context) {
 
 	c.newSide.cleanup = same.cleanup
 	c.suspects.CountAskedAgain(c.judge(round, asked))
+}
+
+// mayHaveRestarted reports whether the first server had to take the scenarios that restart a server, for lack of further servers.
+func (c *confirmation) mayHaveRestarted() bool {
+	source := c.options.Source
+	if source.CanStartNew() || source.Target().Restart == nil {
+		return false
+	}
+
+	return slices.ContainsFunc(c.log.Plan.Timelines, func(t reports.PlannedTimeline) bool {
+		return t.Server == "" && engine.Class(t.Class).ChangesWholeTarget()
+	})
 }
 
 // replayEarlierRequests decides again about the suspects that only a fresh server has cleared. It returns false if there are none.

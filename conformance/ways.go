@@ -114,12 +114,19 @@ func (c *confirmation) lostWays(ctx context.Context) (changes []reports.Differen
 		}
 
 		s.open(ctx)
+		if s.err == nil {
+			s.fail(w.riskFor(ctx, s))
+		}
 		if s.err != nil {
 			isConfirmed = false
 			break
 		}
 
 		again := w.findAndCleanUp(ctx, s)
+		if c.options.OneBuildAtATime {
+			s.close()
+		}
+
 		lost = slices.DeleteFunc(lost, func(way api.Way) bool {
 			if s == c.oldSide {
 				return again.Problem(way.Task, way.Name) != "" || slices.Contains(w.options.Lost(w.used, again), way)
@@ -140,6 +147,15 @@ func (c *confirmation) lostWays(ctx context.Context) (changes []reports.Differen
 		return nil
 	}
 	return changes
+}
+
+// riskFor returns an error if the trial would harm the server of a side. Its writes were allowed only for the server of the main run.
+func (w *runWays) riskFor(ctx context.Context, s *side) error {
+	found := deploymentOf(ctx, s.source).risks
+	if risk := found[harm.PersistentNaming]; risk != nil && w.options.Services && !s.options.Destructive {
+		return risk
+	}
+	return found.refusal(s.options)
 }
 
 func (w *runWays) findAndCleanUp(ctx context.Context, s *side) api.Ways {
