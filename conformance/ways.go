@@ -127,12 +127,11 @@ func (c *confirmation) lostWays(ctx context.Context) (changes []reports.Differen
 			s.close()
 		}
 
-		lost = slices.DeleteFunc(lost, func(way api.Way) bool {
-			if s == c.oldSide {
-				return again.Problem(way.Task, way.Name) != "" || slices.Contains(w.options.Lost(w.used, again), way)
-			}
-			return again.Works(way.Task, way.Name)
-		})
+		if s == c.newSide {
+			lost = slices.DeleteFunc(lost, func(way api.Way) bool { return again.Works(way.Task, way.Name) })
+		} else {
+			lost, isConfirmed = w.onlyOfNewBuild(lost, again)
+		}
 	}
 
 	for _, way := range lost {
@@ -147,6 +146,17 @@ func (c *confirmation) lostWays(ctx context.Context) (changes []reports.Differen
 		return nil
 	}
 	return changes
+}
+
+// onlyOfNewBuild removes the lost ways that the old build lacks too. An old build that does not answer neither clears nor confirms a loss.
+func (w *runWays) onlyOfNewBuild(lost []api.Way, ofOld api.Ways) (_ []api.Way, isConfirmed bool) {
+	lostByOld := w.options.Lost(w.used, ofOld)
+	lost = slices.DeleteFunc(lost, func(way api.Way) bool {
+		isRefused := ofOld.Problem(way.Task, way.Name) != ""
+		return isRefused || (way.Problem != ways.NoAnswer && slices.Contains(lostByOld, way))
+	})
+
+	return lost, slices.ContainsFunc(lost, func(way api.Way) bool { return ofOld.Works(way.Task, way.Name) })
 }
 
 // riskFor returns an error if the trial would harm the server of a side. Its writes were allowed only for the server of the main run.

@@ -113,6 +113,25 @@ func TestALostWayIsConfirmedOnOneBuildAtATime(t *testing.T) {
 	expectExit(t, run, reports.ExitFailed)
 }
 
+func TestAWayThatNeitherBuildAnswersStaysUnknown(t *testing.T) {
+	const check = "naming.lifecycle.weight-kept.v1"
+	_, good := new(faultyBuild).gate(t, check, nil, nil)
+
+	run, _ := gateWith(t, check, good, func(t *testing.T, o *conformance.Options) {
+		o.Fresh = func(context.Context) (fixtures.Source, error) {
+			target := behindFilter(t, *startInMemory(t, line).Target(), func(_ http.ResponseWriter, r *http.Request) bool {
+				if isRoute(r, "POST /v2/ns/instance") {
+					panic(http.ErrAbortHandler)
+				}
+				return false
+			})
+			return fixtures.NewRemote(&target), nil
+		}
+		o.Base = o.Fresh
+	})
+	expectExit(t, run, reports.ExitInconclusive)
+}
+
 func TestALostWayIsNotTriedOnAnOldServerThatItWouldHarm(t *testing.T) {
 	const halfUpgraded = `{"code":200,"data":[{"address":"a:1","state":"UP","extendInfo":{"version":"1.4.8"}},
 		{"address":"b:1","state":"UP","extendInfo":{"version":"2.0.4"}}]}`

@@ -2,6 +2,9 @@ package ways
 
 import "github.com/nacos-tck/nacos-tck/wire/api"
 
+// NoAnswer is the problem of a lost way that the server has not refused.
+const NoAnswer = "that API is not available, or has not answered"
+
 // writeFor has the task that makes the data for each read.
 var writeFor = map[api.Task]api.Task{api.ListInstances: api.Register, api.ReadConfig: api.Publish}
 
@@ -34,7 +37,7 @@ func (o Options) problemOf(way api.Way, found api.Ways) string {
 	case isRead: // the loss of the write stands for its read
 		return ""
 	case way.Name != api.Implicit && o.allows(way.Task):
-		return "that API is not available, or has not answered"
+		return NoAnswer
 	}
 	return ""
 }
