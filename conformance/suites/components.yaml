@@ -47,7 +47,7 @@
   rest: The event bus is inside the server; clients see only the pushes that it causes.
 - name: Console
   requirements: [namespace.renamed, config.search, config.imported, config.cloned, naming.operator.clients-listed]
-  rest: The requests behind the pages are tested on the main port. The pages and the console port of Nacos 3 are not.
+  rest: The requests behind the pages are tested on the main port, and with `--console` or `--dist` on the console port of Nacos 3. The pages are not tested.
 - name: SDK
   requirements: [config.sdk, naming.redo]
   rest: Rules for client libraries are tested only as far as nacos-sdk-go depends on the server for them.

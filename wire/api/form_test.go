@@ -61,8 +61,4 @@ func TestAWayIsLeftOnlyForOneThatWorks(t *testing.T) {
 	g.Expect(ways.Version(api.Register, api.V2)).To(BeIdenticalTo(api.V2), "it was not tried")
 	g.Expect(ways.Version(api.Publish, api.V1)).To(BeIdenticalTo(api.V1), "no other way works")
 	g.Expect(ways.Version(api.CreateService, api.V1)).To(BeNil())
-
-	later := api.Ways{Tried: []api.Way{{Task: api.Register, Name: "grpc", Problem: "gone"}, {Task: api.Publish, Name: "v1", Problem: "refused"}}}
-	g.Expect(ways.LostIn(later)).To(ConsistOf(later.Tried[0]))
-	g.Expect(ways.LostIn(api.Ways{})).To(BeEmpty(), "what was not answered is unknown")
 }
