@@ -1,8 +1,8 @@
 package restore
 
 import (
-	"fmt"
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
