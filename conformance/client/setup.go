@@ -116,7 +116,9 @@ func (s *Session) TryPrepareService(name string, service api.Service, settings m
 		return s.Sample("new-service", s.API.ListInstances(service)).State(i.Address())
 	}
 
-	if registration := s.Register(name, i); registration.Status != http.StatusOK {
+	registration := s.Register(name, i)
+	if registration.Status != http.StatusOK {
+		s.Deregister(name, i) // a write can have its effect in spite of an error
 		return ""
 	}
 	s.AwaitVisible(func() bool { return state().IsPresent() })

@@ -223,11 +223,11 @@ func lifecycleMutants() []Mutant {
 		mutant("lifecycle.other-default-namespace", "The default namespace has another name.",
 			func(b *behaviour.Behaviour) { b.Registration.DefaultNamespace = "other" }).
 			mustFail("missing", "default-namespace-and-group.{v1,v2}").
-			mayFail("any-address disabled-not-listed registration-visible requests-in-order service-get-unknown subscription-stays"),
+			mayFail("any-address disabled-not-listed registration-visible requests-in-order service-get-unknown subscription-stays subscriptions-add-up"),
 		mutant("lifecycle.other-default-group", "The default group has another name.",
 			func(b *behaviour.Behaviour) { b.Registration.DefaultGroup = "other" }).
 			mustFail("missing", "default-namespace-and-group.{v1,v2}").
-			mayFail("any-address disabled-not-listed requests-in-order subscription-stays"),
+			mayFail("any-address disabled-not-listed requests-in-order subscription-stays subscriptions-add-up"),
 		mutant("lifecycle.disabled-by-default", "New instances are disabled.",
 			func(b *behaviour.Behaviour) { b.Registration.DefaultEnabled = false }).
 			mustFail("missing", "default-enabled.{v1,v2}").

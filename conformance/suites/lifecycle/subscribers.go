@@ -94,6 +94,8 @@ func twoSubscriptions() scenario {
 				instances = append(instances, i)
 			}
 
+			s.WaitOutVisibilityLimit() // the first push of a subscription must not already have the instance
+
 			for n, i := range instances {
 				s.Register("register-"+names[n], i)
 			}
