@@ -45,7 +45,7 @@ func TestNoSecretReachesAnyOutput(t *testing.T) {
 }
 
 // harmlessValues are the values without secrets, by the word that the help has for them, as in "--out directory".
-var harmlessValues = strings.Fields(`address addresses areas choice client,admin,console commit context directory expression file group host:port id ids image
+var harmlessValues = strings.Fields(`address addresses areas choice client,admin,console commit context directory expression file group host:port id ids image item
 	level levels limit line mode name namespace namespaces part path percentage prefix profiles request SECRET/KEY tier tiers version`)
 
 // secretForm is a value with a secret, and the other flags with which a command uses that value.

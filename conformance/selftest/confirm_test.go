@@ -269,7 +269,13 @@ func TestARouteThatIsWrongNowAndThenFailsUnlessTheOldBuildIsToo(t *testing.T) {
 func TestACaseThatTheBaselineLacksDoesNotPassByItself(t *testing.T) {
 	testenv.Long(t)
 	testenv.Repetitive(t)
-	broken := func() *faultyBuild { return &faultyBuild{fault: garbage, every: 1} }
+
+	// The baseline knows that the read has worked, so garbage in the trial of the ways would be a change by itself.
+	inCases := garbage
+	inCases.isMet = func(target *fixtures.Target, r *http.Request) bool {
+		return !strings.Contains(r.URL.RawQuery, "tck-ways") && garbage.isMet(target, r)
+	}
+	broken := func() *faultyBuild { return &faultyBuild{fault: inCases, every: 1} }
 	_, kept := (&faultyBuild{fault: slowPublication, every: 1}).gate(t, readCheck, nil, nil)
 
 	for name, test := range map[string]struct {

@@ -51,6 +51,22 @@ func runChanged(t *testing.T, change func(*behaviour.Behaviour), selected ...str
 	return reports.Assemble(recordChecks(t, server, engine.Options{Select: selected, Tiers: usualTiers}))
 }
 
+// failsSweep runs the rest of a default run. Only the sweep notices the lack of a route whose scenarios expect errors, or fail on Nacos too.
+func failsSweep(t *testing.T, change func(*behaviour.Behaviour)) (fails bool) {
+	b, _ := behaviour.ForLine(line)
+	change(&b)
+
+	synctest.Test(t, func(t *testing.T) {
+		source, err := embedded.StartInMemory(embedded.Options{Line: line, Options: []refserver.Option{refserver.WithBehaviour(b)}})
+		NewWithT(t).Expect(err).To(Succeed())
+		defer source.Close()
+
+		log := record(t, conformance.Options{Source: source, Sweep: true, Options: engine.Options{Select: []string{"sweep"}, Tiers: usualTiers}})
+		fails = reports.Assemble(log).Exit == reports.ExitFailed
+	})
+	return fails
+}
+
 // notPassed returns the checks that have run, and do not pass.
 func notPassed(run *reports.Run) (ids []string) {
 	for _, c := range run.Checks {
@@ -63,12 +79,17 @@ func notPassed(run *reports.Run) (ids []string) {
 
 // scenariosByRoute returns the scenarios that send each route in a run on the reference server, apart from their clean-ups.
 func scenariosByRoute(log *reports.Log) map[string][]string {
-	path := regexp.MustCompile(`"method":"(\w+)","url":"[^"?]*?(/v\d/[\w/]+)[?"]|^\{"type":"(\w+Request)"`)
+	path := regexp.MustCompile(`"method":"(\w+)","url":"[^"?]*?(/v\d/[\w/]+)[?"]|^\{"type":"(\w+Request|POST /v\d/[\w/]+)"`)
 
 	byRoute := map[string][]string{}
 	for _, e := range log.Events {
 		found := path.FindSubmatch(e.Data)
-		if found == nil || e.Name == match.CleanupStep || (e.Kind != reports.KindRequest && e.Kind != reports.KindSample) {
+		if found == nil || e.Name == match.CleanupStep {
+			continue
+		}
+
+		isLongPoll := e.Kind == reports.KindSend && strings.HasPrefix(string(found[3]), "POST ")
+		if e.Kind != reports.KindRequest && e.Kind != reports.KindSample && !isLongPoll {
 			continue
 		}
 
@@ -107,7 +128,7 @@ func TestALackingRouteStopsOnlyTheChecksThatNeedIt(t *testing.T) {
 		t.Run(route, func(t *testing.T) {
 			t.Parallel()
 			run := runChanged(t, lacking(route))
-			if run.Exit != reports.ExitFailed {
+			if run.Exit != reports.ExitFailed && !failsSweep(t, lacking(route)) {
 				t.Errorf("expected exit code 1, found %d", run.Exit)
 			}
 
