@@ -37,7 +37,9 @@ inputs:
       For bench, a directory without a result gets the new one.
     default: ""
   base:
-    description: For conformance and bench, the old build to compare with. It is a start command, a distribution, an image or an address.
+    description: >-
+      The old build to compare with. For conformance and bench, it is a start command, a distribution, an image or an address.
+      For client, it is the command that starts the adapter of that build.
     default: ""
   base-key:
     description: For conformance, a text that changes whenever the old build does, such as its commit. With it, the baseline is cached.
@@ -123,7 +125,7 @@ runs:
         refuse() { echo "::error::$1"; exit 64; }
         case ${COMMAND:=conformance} in conformance | bench | chaos | client) ;; *) refuse "command: expected conformance, bench, chaos or client" ;; esac
         case ${INCONCLUSIVE:=fail} in fail | warn) ;; *) refuse "inconclusive: expected fail or warn" ;; esac
-        if [ -n "$BASE" ] && [ "$COMMAND" != bench ] && [ "$COMMAND" != conformance ]; then refuse "base needs command: bench or conformance"; fi
+        if [ -n "$BASE" ] && [ "$COMMAND" = chaos ]; then refuse "base needs command: bench, client or conformance"; fi
         if [ -n "$BASELINE_CACHE" ] && { [ -z "$BASE" ] || [ "$COMMAND" != conformance ]; }; then refuse "base-key needs base and command: conformance"; fi
         if [ -n "$BASELINE_CACHE" ] && [ -n "$BASELINE" ]; then refuse "expected base-key or baseline, found both"; fi
         if [ -n "$INPUT_EXPECTATIONS" ] && [ "$COMMAND" = bench ]; then refuse "expectations needs command: conformance, chaos or client"; fi
@@ -143,7 +145,7 @@ runs:
           printf -v "$1" %s "$found"
         }
         find_archive INPUT_DIST
-        find_archive BASE
+        if [ "$COMMAND" != client ]; then find_archive BASE; fi
 
         cached=$RUNNER_TEMP/$BASELINE_CACHE/baseline.json.gz
         if [ -n "$BASELINE_CACHE" ] && [ -f "$cached" ]; then BASELINE=$cached; fi
@@ -175,7 +177,7 @@ runs:
         if [ "$COMMAND" = conformance ] || [ "$COMMAND" = chaos ]; then
           tck "$COMMAND" "${server[@]}" ${BASE:+--base "$BASE"} ${BASELINE:+--baseline "$BASELINE"} --out "$RESULTS" "${flags[@]}" || code=$?
         elif [ "$COMMAND" = client ]; then
-          tck client ${ADAPTER:+--adapter "$ADAPTER"} --out "$RESULTS" "${flags[@]}" || code=$?
+          tck client ${ADAPTER:+--adapter "$ADAPTER"} ${BASE:+--base "$BASE"} --out "$RESULTS" "${flags[@]}" || code=$?
         elif [ -n "$BASE" ]; then
           tck bench pair "$SCENARIO" --a "$BASE" --b "${PROCESS:-$TARGET}$INPUT_DIST" ${TARGET:+--wait 2m} ${MAX:+--max "$MAX"} \
             --out "$RESULTS" "${flags[@]}" || code=$?

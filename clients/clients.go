@@ -33,12 +33,16 @@ type Options struct {
 	// Options select the checks. MaxLive limits how many scenarios run at once; each has an adapter process.
 	engine.Options
 	Adapter Adapter
+	// Base is the old build of the library. If it is not nil, the run fails only for what has become worse.
+	Base *Base
 	// Line is the release line of the servers. The default is 3.0, and 1.4 for a client that uses only the HTTP API v1.
 	Line string
 	// Header is the first record of the log. Run fills in its kind, target and line.
 	Header reports.Header
 	// Expectations list the known failures of the client.
 	Expectations []reports.Expectation
+	// WritesExpectations makes a run repeat its inconclusive checks, as a run with Expectations does.
+	WritesExpectations bool
 	// Sink stores the log during the run, Observer shows the progress. Both may be nil.
 	Sink     engine.Sink
 	Observer engine.Observer
@@ -82,19 +86,44 @@ func Checks() ([]engine.Check, error) {
 }
 
 // Run runs the scenarios and evaluates the checks. An adapter that fails is a result, and the log is complete even if ctx ends. Errors
-// come from the selection and the sink, or are a LineError.
+// come from the selection and the sink, or are a LineError or a BaseError.
 func Run(ctx context.Context, o Options) (*reports.Log, error) {
-	plan, err := planFor(o.Options, suite.Probe{})
+	session, probe, err := prepare(ctx, o)
 	if err != nil {
 		return nil, err
 	}
-	env := newEnvironment(ctx, o)
-	hello := env.lease.Hello
-	if env.lease.Line, err = lineFor(hello, o.Line); err != nil {
-		return nil, err
+	if probe.Problem != "" { // the finding is the first calls, whatever the old build does
+		return engine.Run(ctx, session)
 	}
 
-	probe := env.probe(ctx, plan.Record())
+	if o.Base != nil {
+		err = addBase(ctx, &session, o)
+		if err != nil {
+			return nil, err
+		}
+	}
+
+	if o.Base != nil || o.WritesExpectations || len(o.Expectations) > 0 {
+		session.Confirm = func(log *reports.Log) { confirm(ctx, o, log) }
+	}
+	return engine.Run(ctx, session)
+}
+
+// prepare starts the adapter to learn what its library can do, and plans the run for that library.
+func prepare(ctx context.Context, o Options) (session engine.Session[harness.Lease], probe suite.Probe, err error) {
+	plan, err := planFor(o.Options, suite.Probe{})
+	if err != nil {
+		return session, probe, err
+	}
+
+	env := newEnvironment(ctx, o)
+	hello := env.lease.Hello
+	env.lease.Line, err = lineFor(hello, o.Line)
+	if err != nil {
+		return session, probe, err
+	}
+
+	probe = env.probe(ctx, plan.Record())
 	if o.Line == "" && env.lease.Line != defaultLine && probe.UsesNewerAPI() {
 		env.lease.Line = defaultLine
 		env.lease.Lacks = nil
@@ -103,7 +132,7 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	if probe.Problem != "" {
 		plan, err = planFor(o.Options, probe)
 		if err != nil {
-			return nil, err
+			return session, probe, err
 		}
 	}
 
@@ -112,9 +141,11 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	header.Kind = reports.ClientRun
 	header.Line = env.lease.Line
 	header.Target = reports.Target{Name: cmp.Or(hello.SDK, "the adapter"), Version: hello.Version, Notes: notesOn(hello)}
-	return engine.Run(ctx, engine.Session[harness.Lease]{
+
+	session = engine.Session[harness.Lease]{
 		Plan: plan, Environment: env, Header: header, Expectations: o.Expectations, Sink: o.Sink, Observer: o.Observer,
-	})
+	}
+	return session, probe, nil
 }
 
 // defaultLine serves the clients of 2.x and of 3.x.

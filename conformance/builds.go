@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/suspect"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/gate/suspect"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -61,15 +61,6 @@ type repetition struct {
 	results [][]reports.Result
 	// isDisposable is false for a running server, which gets fewer cases.
 	isDisposable bool
-}
-
-// wholeChecks returns a round that runs some checks as the main run does.
-func wholeChecks(ids []string) suspect.Round {
-	round := suspect.Round{Cases: map[string][]string{}}
-	for _, id := range ids {
-		round.Cases[id] = nil
-	}
-	return round
 }
 
 func (s *side) open(ctx context.Context) {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
+	"github.com/nacos-tck/nacos-tck/internal/gate/suspect"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -33,7 +34,7 @@ func (c *confirmation) compareErrors(ctx context.Context) *reports.BaselineCompa
 	}
 
 	// The baseline may be from a faster machine, so the old build gets the load of the same checks here.
-	round := wholeChecks(baseline.ChecksWith(differences, found))
+	round := suspect.WholeChecks(baseline.ChecksWith(differences, found))
 	c.announce(round, "on the old build, to count its errors under load")
 	control := c.oldSide.run(ctx, round, nil)
 	if control.log == nil {

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/suspect"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
+	"github.com/nacos-tck/nacos-tck/internal/gate/suspect"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -115,7 +115,7 @@ func (c *confirmation) completeBaseline(ctx context.Context) (checks []string) {
 		return nil
 	}
 
-	round := wholeChecks(checks)
+	round := suspect.WholeChecks(checks)
 	c.announce(round, "on the old build, because the baseline lacks answers")
 
 	kept := NewBaseline()
@@ -161,7 +161,7 @@ func (c *confirmation) repeatUndecided(ctx context.Context, checks []string) {
 			return
 		}
 
-		round := wholeChecks(checks)
+		round := suspect.WholeChecks(checks)
 		c.announce(round, "to get missing results")
 
 		repeated := c.newSide.run(ctx, round, c.options.Keep)
@@ -246,23 +246,6 @@ func (c *confirmation) repeatSuspects(ctx context.Context) {
 	}
 }
 
-// judge applies the baseline and the expectations of the main run to each recording of a round.
-func (c *confirmation) judge(round suspect.Round, r repetition) (all []reports.CheckResult) {
-	log := reports.Log{Header: c.log.Header, Expectations: c.log.Expectations, End: &reports.End{}}
-	for _, planned := range c.log.Plan.Checks {
-		if _, isRepeated := round.Cases[planned.ID]; isRepeated {
-			log.Plan.Checks = append(log.Plan.Checks, planned)
-		}
-	}
-
-	for _, results := range r.results {
-		log.Results = slices.Clone(results)
-		for i, result := range results {
-			if result.Code == reports.CaseDiffers && len(round.Cases[result.Check]) == 0 {
-				log.Results[i].Baseline = nil // a changed answer would replace the failure that is the suspect
-			}
-		}
-		all = append(all, reports.Assemble(&log).Checks...)
-	}
-	return all
+func (c *confirmation) judge(round suspect.Round, r repetition) []reports.CheckResult {
+	return round.Judge(c.log, r.results)
 }

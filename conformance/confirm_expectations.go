@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/match"
+	"github.com/nacos-tck/nacos-tck/internal/gate/suspect"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -36,7 +37,7 @@ func (c *confirmation) repeatDoubtful(ctx context.Context) {
 			return
 		}
 
-		round := wholeChecks(ids)
+		round := suspect.WholeChecks(ids)
 		c.announce(round, "because their results may be due to timing")
 
 		repeated := c.newSide.run(ctx, round, nil)

@@ -254,6 +254,7 @@ func TestActionTestsAClient(t *testing.T) {
 	j := newJob(t)
 	inputs := map[string]any{"command": "client", "adapter": "python adapter.py"}
 	j.expect(inputs, "EXIT_adapter=1", 1, "ran client|--adapter|python adapter.py|--out|nacos-tck-results\n")
+	j.expect(j.recipe("adapter", "base"), "", 0, "ran client|--adapter|head/adapter|--base|base/adapter|--out|nacos-tck-results\n")
 	j.expect(map[string]any{"adapter": "./adapter"}, "", 64, "needs command: client")
 	j.expect(map[string]any{"command": "client", "target": "127.0.0.1:8848"}, "", 64, "has its own servers")
 }

@@ -200,6 +200,10 @@ func (c *CheckResult) doubtUndecided() {
 
 // baselineStatements say what the runs could compare, and what not.
 func (r *Run) baselineStatements(b *Baseline) []Statement {
+	if r.Kind.info().testsClient {
+		return r.clientBaseStatements(b)
+	}
+
 	var sum BaselineComparison
 	var checks []string
 	var newChecks, goneChecks int

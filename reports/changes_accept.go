@@ -17,7 +17,7 @@ func (e entry) Accept(r *Run) string {
 	if e.sharesChecks || e.NeedsEarlierRequests || e.IsWidespread() {
 		choice = r.selectFlag()
 	}
-	if choice == r.selectFlag() && len(r.Findings) > 1 {
+	if choice == r.selectFlag() && r.acceptsByID() {
 		choice += " --accept " + e.IDs()[0]
 	}
 	return plaintext.Line(r.Command + " " + strings.TrimSpace(choice+" "+r.acceptFlag()))

@@ -24,7 +24,12 @@ func (c *console) gate() {
 	for _, note := range c.run.gateNotes() {
 		c.wrapped(note, 0)
 	}
-	c.line("Requests with their set-up, all cases and what was not tested: --verbose, or %s in the directory of --out", HTMLFile)
+
+	further := "Requests with their set-up, all cases"
+	if c.run.Kind.info().testsClient {
+		further = "The calls and requests of each change,"
+	}
+	c.line("%s and what was not tested: --verbose, or %s in the directory of --out", further, HTMLFile)
 }
 
 // gateStatements returns what follows the list. It leaves out the rating for clients, which is no comparison with the baseline.
@@ -69,7 +74,7 @@ func (c *console) offerAccepting() {
 	}
 
 	text := "To accept changes, add " + c.run.acceptFlag() + " to your command"
-	if len(c.run.Findings) > 1 {
+	if c.run.acceptsByID() {
 		text += ", and --accept ID for only one of them"
 	}
 	c.wrapped(text+". "+afterAccepting, 0)
@@ -119,7 +124,7 @@ func (c *console) entry(e entry) {
 	}
 
 	flags := cmp.Or(e.selection(c.run), "no --select")
-	if e.Fails() && len(c.run.Findings) > 1 {
+	if e.Fails() && c.run.acceptsByID() {
 		flags += "; id " + e.IDs()[0]
 	}
 	c.out.WriteString(margin + plaintext.Line(e.Extent()+"; "+flags) + "\n")

@@ -61,8 +61,10 @@ func partsMarkdown(run *Run, parts []part, room int) string {
 	if !run.Baseline.WritesExpectations {
 		fmt.Fprintf(&b, "To accept changes, add %s to the command of the run. %s\n\n", plaintext.Code(run.acceptFlag()), afterAccepting)
 	}
-	fmt.Fprintf(&b, "A request needs its set-up first: %s has the whole script, and the details of every change. %s\n\n",
-		HTMLFile, prose(scriptVariables))
+	if !run.Kind.info().testsClient {
+		fmt.Fprintf(&b, "A request needs its set-up first: %s has the whole script, and the details of every change. %s\n\n",
+			HTMLFile, prose(scriptVariables))
+	}
 	return b.String()
 }
 

@@ -70,6 +70,8 @@ func (r *Run) countChanges() string {
 	}
 
 	switch {
+	case failing+others == 0 && r.Kind.info().testsClient:
+		return "no result has changed"
 	case failing+others == 0:
 		return "no answer has changed"
 	case failing == 0:

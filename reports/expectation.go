@@ -38,6 +38,8 @@ func (c CheckResult) isUnreachable() bool {
 func Apply(expectations []Expectation, checks []CheckResult) (unmatched []string) {
 	for i := range checks {
 		c := &checks[i]
+		c.failIfLost(expectations)
+
 		c.Expectation = standingOf(*c, expectations)
 		if c.Expectation.Status != Expected && c.Verdict != HarnessError {
 			c.Expectation = standingIfNew(*c, expectations)
@@ -67,7 +69,7 @@ func standingIfNew(c CheckResult, expectations []Expectation) Standing {
 
 // standingOf reads the expectations of a check in their order, until they excuse all its symptoms or demand another verdict.
 func standingOf(c CheckResult, expectations []Expectation) Standing {
-	covering := lists.Filter(expectations, func(e Expectation) bool { return e.Covers(c.ID) })
+	covering := lists.Filter(expectations, func(e Expectation) bool { return e.Covers(c.ID) && e.Verdict != Pass })
 	if at := slices.IndexFunc(covering, func(e Expectation) bool { return e.explainsDoubt(c) }); at >= 0 {
 		return Standing{Status: Expected, Excuse: ExcuseKnownOutcome, Reason: covering[at].Reason, Link: covering[at].Link}
 	}

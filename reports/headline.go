@@ -32,6 +32,8 @@ func (c CheckResult) Headline() string {
 		return d.sentence() + inCheck
 	case d.Kind.IsCause() && d.Kind != Refused: // the refusal of the step that a check is about is its violation
 		return d.sentence()
+	case c.Code == NoLongerApplies:
+		return "Checks that have passed no longer apply"
 	case c.Code == ClientCrashed:
 		return "The client crashes or hangs" + inCheck
 	case c.Code == "too-late":

@@ -61,6 +61,8 @@ func causes(checks []CheckResult) []cause {
 		switch {
 		case c.Code == Changed:
 			all[i] = cause{verdict: Fail, text: c.firstFailing().Cause}
+		case c.Code == NoLongerApplies:
+			all[i] = cause{verdict: Fail, text: c.Code}
 		case c.deviates() && c.Deviation.Kind == MissingRoute && neededByClients[c.Deviation.Route]: // a long list would hide them
 			all[i] = cause{kind: MissingRoute, text: "of clients"}
 		case c.deviates() && len(concerned[c.Deviation.cause()]) >= c.leastSharing():

@@ -254,7 +254,8 @@ type Canary struct {
 type Expectation struct {
 	// Check is the id of a check or of a requirement; a "*" stands for any characters.
 	Check string `json:"check"`
-	// Verdict is the one that must come; empty stands for fail, undeclared and untestable.
+	// Verdict is the one that must come; empty stands for fail, undeclared and untestable. With pass, the check fails if it no
+	// longer applies, and the other expectations decide about its failures.
 	Verdict Verdict `json:"verdict,omitempty"`
 	Reason  string  `json:"reason"`
 	Link    string  `json:"link,omitempty"`

@@ -35,7 +35,7 @@ type Suspect struct {
 	Value  string `json:"value,omitempty"`
 	// RenamedTo is the new name of a lost property in the repetitions.
 	RenamedTo string `json:"renamedTo,omitempty"`
-	// Decision is changed, varies, not-reproduced or not-repeated.
+	// Decision is changed, varies, not-reproduced, not-cleared or not-repeated.
 	Decision Decision `json:"decision"`
 	// New and Old say how often the repetitions on each build have shown the suspect.
 	New Frequency `json:"new"`
@@ -52,11 +52,13 @@ const (
 	DecisionChanged       Decision = "changed"        // it fails the run
 	DecisionVaries        Decision = "varies"         // both builds show it
 	DecisionNotReproduced Decision = "not-reproduced" // the new build has not shown it again, or too seldom to blame that build
+	DecisionNotCleared    Decision = "not-cleared"    // it fails the run although it is rare, because only the new build has lost data or crashed
 	DecisionNotRepeated   Decision = "not-repeated"   // it could not run again, so its check is inconclusive
 )
 
 var decisionTexts = map[Decision]string{
 	DecisionChanged: "changed", DecisionVaries: "varies in both builds", DecisionNotReproduced: "not reproduced", DecisionNotRepeated: "not repeated",
+	DecisionNotCleared: "not cleared",
 }
 
 // Clears reports whether a suspect with the decision has no effect on the exit code.
@@ -215,7 +217,24 @@ func (c Confirmation) statements() (all []Statement) {
 	}
 	note.Text = fmt.Sprintf("To rule out chance, %d of the differing cases and checks ran again for %s, %s. Results: %s.",
 		len(c.Suspects), Duration(c.Lasted), builds, plaintext.JoinWithAnd(parts))
-	return slices.Concat(all, c.rareSuspects(), c.unexplainedSuspects(), []Statement{note})
+	return slices.Concat(all, c.unclearedSuspects(), c.rareSuspects(), c.unexplainedSuspects(), []Statement{note})
+}
+
+// unclearedSuspects returns a warning that says why a rare failure counts, or none.
+func (c Confirmation) unclearedSuspects() []Statement {
+	var details []string
+	for _, s := range c.Suspects {
+		if s.Decision == DecisionNotCleared {
+			details = append(details, s.Check+": "+s.evidence())
+		}
+	}
+	if len(details) == 0 {
+		return nil
+	}
+
+	text := "The repetitions have seldom or never shown " + number(len(details), "failure") + " of the list. " +
+		"Lost or wrong data and a crash still count, unless the old build shows them too."
+	return []Statement{{Topic: "uncleared-suspects", Kind: StatementWarning, Text: text, Details: details}}
 }
 
 // rareSuspects returns a warning about the cleared suspects that only the new build has shown again, or none.

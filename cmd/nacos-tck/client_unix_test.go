@@ -34,6 +34,8 @@ func TestClientWithABrokenAdapter(t *testing.T) {
 
 func TestClientRefusesBadFlags(t *testing.T) {
 	run(t, "client", "--adapter", " ").check(t, reports.ExitUsage, "--adapter: expected a command")
+	run(t, "client", "--base", "").check(t, reports.ExitUsage, "--base: expected the command")
+	run(t, "client", "--base", "exit 3").check(t, reports.ExitTarget, "--base: its first calls do not work")
 	run(t, "client", "--parallel", "0").check(t, reports.ExitUsage, "--parallel")
 	run(t, "client", "--line", "9").check(t, reports.ExitUsage, "--line")
 	run(t, "client", "--line", "1.4").check(t, reports.ExitUsage, "expected a line with the API that nacos-sdk-go uses")

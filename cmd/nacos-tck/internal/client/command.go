@@ -30,9 +30,9 @@ const defaultParallel = 64
 
 // clientFlags are the flags as given.
 type clientFlags struct {
-	adapter, line string
-	parallel      int
-	selection     cli.SelectionFlags
+	adapter, base, line string
+	parallel            int
+	selection           cli.SelectionFlags
 	cli.ResultFlags
 }
 
@@ -51,10 +51,16 @@ No server is needed: each scenario has its own reference servers on loopback add
 own folder. Scenarios of several minutes are skipped unless --all is given.
 
 Checks that need an operation which the library lacks are unsupported. If its first calls do not work, the run stops at once.
-Exit codes are those of conformance runs.`,
+Exit codes are those of conformance runs.
+
+With --base, the run fails only for what has become worse since the old build. A check that passed there must pass now.
+Each difference runs again on both builds, so the new build is not blamed for a race that both have.`,
 		Example: `  # test the built-in nacos-sdk-go, then another library
   nacos-tck client
   nacos-tck client --adapter 'python adapter.py' --out results
+
+  # gate a pull request
+  nacos-tck client --adapter head/adapter --base base/adapter
 
   # see the checks, and run some of them
   nacos-tck list checks --clients
@@ -69,6 +75,7 @@ Exit codes are those of conformance runs.`,
 	help.AddFlags(c, "Client", func(flags *pflag.FlagSet) {
 		flags.StringVar(&f.adapter, "adapter", "",
 			"shell `command` that starts the adapter of a library; default: the built-in nacos-sdk-go")
+		flags.StringVar(&f.base, "base", "", "shell `command` that starts the adapter of the old build; fail only for what has become worse")
 		flags.StringVar(&f.line, "line", "",
 			"release `line` of the servers ("+strings.Join(fixtures.Lines(), ", ")+"); default: 3.0, and 1.4 for a client of the HTTP API v1")
 		flags.IntVar(&f.parallel, "parallel", defaultParallel, "run at most this `number` of scenarios at once; lower it to save memory")
@@ -116,11 +123,17 @@ func (f *clientFlags) run(c *cobra.Command) error {
 	return runAndReport(c, &f.ResultFlags, checks, func(out results) (*reports.Log, error) {
 		o.Header = newHeader(f.command())
 		o.Expectations = out.expectations
+		if o.Base != nil { // the old build says what to expect of a check that the file does not know
+			o.Expectations = out.known.Reports()
+		}
 		o.Sink = out.sink
 		o.Observer = reports.NewProgress(c.ErrOrStderr(), cli.IsTerminal(c.ErrOrStderr()))
 		log, err := clients.Run(c.Context(), o)
 		if _, isLine := errors.AsType[clients.LineError](err); isLine {
 			return nil, exit.Usage("--line: %w", err)
+		}
+		if _, isBase := errors.AsType[clients.BaseError](err); isBase {
+			return nil, exit.With(reports.ExitTarget, fmt.Errorf("--base: %w; give that command to --adapter to see why", err))
 		}
 		return log, err
 	})
@@ -128,7 +141,7 @@ func (f *clientFlags) run(c *cobra.Command) error {
 
 func (f *clientFlags) options(c *cobra.Command) (clients.Options, error) {
 	selection, err := f.selection.Options()
-	o := clients.Options{Options: selection, Adapter: clients.Command(f.adapter), Line: f.line}
+	o := clients.Options{Options: selection, Adapter: clients.Command(f.adapter), Line: f.line, WritesExpectations: f.WritesExpectations()}
 	o.MaxLive = f.parallel
 	switch {
 	case err != nil:
@@ -137,6 +150,8 @@ func (f *clientFlags) options(c *cobra.Command) (clients.Options, error) {
 		return o, exit.Usage("--parallel: expected a number of at least 1, found %d", f.parallel)
 	case c.Flags().Changed("adapter") && strings.TrimSpace(f.adapter) == "": // such as the output of a build that has failed
 		return o, exit.Usage("--adapter: expected a command, found none: leave the flag out to test the built-in nacos-sdk-go")
+	case c.Flags().Changed("base") && strings.TrimSpace(f.base) == "":
+		return o, exit.Usage("--base: expected the command that starts the adapter of the old build, found none")
 	}
 	if err := fixtures.CheckLine(cmp.Or(f.line, fixtures.DefaultLine)); err != nil {
 		return o, exit.Usage("--line: %w", err)
@@ -148,7 +163,24 @@ func (f *clientFlags) options(c *cobra.Command) (clients.Options, error) {
 		}
 		o.Adapter = clients.Program(self, "client", adapterCommand)
 	}
+	if f.base != "" {
+		o.Base = &clients.Base{
+			Adapter: clients.Command(f.base), Name: redact.Command(f.base), ExpectationsFile: c.Flag("expectations").Value.String(),
+			Observer: baseProgress{reports.NewProgress(c.ErrOrStderr(), cli.IsTerminal(c.ErrOrStderr())), cli.Notifier(c)},
+		}
+	}
 	return o, nil
+}
+
+// baseProgress says which build the progress is about.
+type baseProgress struct {
+	*reports.Progress
+	notify func(string)
+}
+
+func (p baseProgress) RunStarted(plan reports.Plan) {
+	p.notify("testing the old build first")
+	p.Progress.RunStarted(plan)
 }
 
 // command returns the command line that repeats the run when a selection is added to it.
@@ -156,6 +188,9 @@ func (f *clientFlags) command() string {
 	command := "nacos-tck client"
 	if f.adapter != "" {
 		command += " --adapter " + plaintext.ShellWord(redact.Command(f.adapter))
+	}
+	if f.base != "" {
+		command += " --base " + plaintext.ShellWord(redact.Command(f.base))
 	}
 	if f.line != "" {
 		command += " --line " + f.line
@@ -172,6 +207,8 @@ func newHeader(command string) reports.Header {
 
 // results are what the flags for results give to a run.
 type results struct {
+	known *fixtures.Expectations
+	// expectations also excuse the checks that are newer than the file.
 	expectations []reports.Expectation
 	// sink is nil without --out.
 	sink engine.Sink
@@ -188,7 +225,7 @@ func runAndReport(c *cobra.Command, f *cli.ResultFlags, checks []engine.Check, r
 	if err := f.CheckFiles(); err != nil {
 		return err
 	}
-	out := results{expectations: expectationsOf(known, checks)}
+	out := results{known: known, expectations: expectationsOf(known, checks)}
 	closeLog := func() error { return nil }
 	if f.Out != "" {
 		file, err := reports.CreateLog(f.Out)

@@ -10,19 +10,6 @@ import (
 // sampleSize is how many suspects of an entry are repeated first. If one of them is confirmed, the others need no repetition.
 const sampleSize = 4
 
-// Round says what to repeat on each build.
-type Round struct {
-	// Cases has the ids of cases, or the names of races, by their check. A check without cases is repeated whole.
-	Cases map[string][]string
-	// Times is the number of repetitions, and SequentialTimes that number for scenarios that must run one after the other.
-	Times, SequentialTimes int
-	// IsReplay is true if each check runs once as in the main run. Only the named cases are repeated, after the others.
-	IsReplay bool
-}
-
-// rounds has the sizes of the rounds that a suspect can get.
-var rounds = []Round{{Times: 8, SequentialTimes: 3}, {Times: 16, SequentialTimes: 6}, {Times: 1, SequentialTimes: 1}}
-
 // hasHadLastRound gives the third round only to a failure that has shown in both of its two repetitions. Chance does that too often.
 func (s *suspect) hasHadLastRound() bool {
 	needsThird := s.kind == newFailure && s.New == reports.Frequency{Shown: 2, Of: 2}
@@ -34,6 +21,9 @@ type key struct{ check, testCase, cause string }
 
 // List has the suspects of a run.
 type List struct {
+	// LossCodes are the reason codes of the failures that are cleared only if the old build shows them too.
+	LossCodes []string
+
 	baseline *reports.Baseline
 	hasBase  bool
 	byKey    map[key]*suspect
@@ -165,10 +155,23 @@ func (l *List) Count(onNew, onOld []reports.CheckResult) {
 	}
 }
 
+// HasUncleared reports whether a suspect fails the run only because the old build has not shown it.
+func (l *List) HasUncleared() bool { return slices.ContainsFunc(l.repeated, (*suspect).isUncleared) }
+
+func (s *suspect) isUncleared() bool { return s.Decision == reports.DecisionNotCleared }
+
+// CountOnOld decides about those suspects again, with further results of the old build.
+func (l *List) CountOnOld(results []reports.CheckResult) {
+	for _, s := range lists.Filter(l.repeated, (*suspect).isUncleared) {
+		s.count(nil, results)
+		s.Decision = Decide(l.evidenceOf(s))
+	}
+}
+
 func (l *List) evidenceOf(s *suspect) Evidence {
 	e := Evidence{
 		New: s.New, Old: s.Old, IsOldStored: !l.hasBase, MayVary: s.attempts.MayVary || s.kind == failedRaces, IsRandom: s.attempts.IsRandom,
-		IsOpenAccess: s.isOpenAccess, IsLast: s.hasHadLastRound(), Suspects: len(l.repeated),
+		IsOpenAccess: s.isOpenAccess, HasUnmatchedLoss: s.hasUnmatched(l.LossCodes), IsLast: s.hasHadLastRound(), Suspects: len(l.repeated),
 	}
 
 	for _, other := range l.repeated {

@@ -19,6 +19,8 @@ type Evidence struct {
 	MayVary, IsRandom bool
 	// IsOpenAccess is true for a forbidden request that was carried out.
 	IsOpenAccess bool
+	// HasUnmatchedLoss is true if the new build has lost data or crashed, and the old build has not done the same.
+	HasUnmatchedLoss bool
 	// IsLast is true if no further repetition can follow.
 	IsLast bool
 	// Suspects is the number of suspects of the run.
@@ -44,6 +46,13 @@ const (
 // Decide returns what the evidence proves. It returns Open only before the last round.
 func Decide(e Evidence) reports.Decision {
 	decision, isClear := weigh(e)
+
+	// A race that loses data once in a hundred runs is a regression too, so a repetition without the loss proves nothing.
+	if decision.Clears() && e.HasUnmatchedLoss {
+		decision = reports.DecisionNotCleared
+		isClear = false
+	}
+
 	if isClear || e.IsLast {
 		return decision
 	}

@@ -29,6 +29,8 @@ type suspect struct {
 	// values has each value that a difference had on the new build, and symptoms the symptoms of each failure there.
 	values   []string
 	symptoms [][]reports.Symptom
+	// oldCodes has the reason codes of the failures on the old build.
+	oldCodes []string
 	// newNames has the names that the repetitions have found for a lost property.
 	newNames []string
 	// races is empty unless the kind is failedRaces.
@@ -99,7 +101,17 @@ func (s *suspect) count(onNew, onOld []reports.CheckResult) {
 		if c.ID == s.Check {
 			s.Old = sum(s.Old, s.frequencyIn(c))
 		}
+		if c.ID == s.Check && c.Verdict.IsFailure() {
+			s.oldCodes = append(s.oldCodes, c.Code)
+		}
 	}
+}
+
+// hasUnmatched reports whether only the new build has failed with one of some reason codes.
+func (s *suspect) hasUnmatched(codes []string) bool {
+	return slices.ContainsFunc(slices.Concat(s.symptoms...), func(symptom reports.Symptom) bool {
+		return slices.Contains(codes, symptom.Code) && !slices.Contains(s.oldCodes, symptom.Code)
+	})
 }
 
 func sum(a, b reports.Frequency) reports.Frequency {

@@ -1,0 +1,114 @@
+package clients
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
+	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Base is the old build of a library.
+type Base struct {
+	Adapter Adapter
+	// Name tells the build from the new build in reports, because both mostly have the same version. It may be empty.
+	Name string
+	// Observer shows the progress of the run on the old build. It may be nil.
+	Observer engine.Observer
+	// ExpectationsFile is the file that reports name for accepting a change. It may be empty.
+	ExpectationsFile string
+}
+
+// BaseError says that the old build cannot serve as a control.
+type BaseError struct{ error }
+
+// onBase returns the options for a run of the same checks on the old build.
+func (o Options) onBase() Options {
+	return Options{Options: o.Options, Adapter: o.Base.Adapter, Line: o.Line, Header: o.Header, InMemory: o.InMemory}
+}
+
+// addBase tests the old build, and makes its results the baseline of a session.
+func addBase(ctx context.Context, session *engine.Session[harness.Lease], o Options) error {
+	began := time.Now()
+	old, err := testBase(ctx, o)
+	if ctx.Err() != nil { // the session reports the interruption
+		return nil
+	}
+	if err != nil {
+		return BaseError{err}
+	}
+
+	target := old.Header.Target
+	if o.Base.Name != "" {
+		target = reports.Target{Name: fmt.Sprintf("%s (%s %s)", o.Base.Name, target.Name, target.Version)}
+	}
+
+	baseline := baselineOf(old.FinalResults())
+	baseline.Run = reports.BaselineRun{
+		Target: target, Start: old.Header.Start, ToolVersion: old.Header.Tool.Version,
+		Expectations: o.Base.ExpectationsFile, WritesExpectations: o.WritesExpectations,
+	}
+
+	session.Header.Baseline = baseline
+	session.Header.Preparation += time.Since(began)
+	session.Expectations = slices.Concat(expectedPasses(old.FinalResults()), session.Expectations)
+	return nil
+}
+
+// testBase fails if the old build has tested nothing, because no result of the new build could then be worse.
+func testBase(ctx context.Context, o Options) (*reports.Log, error) {
+	base := o.onBase()
+	base.Observer = o.Base.Observer
+
+	session, probe, err := prepare(ctx, base)
+	if err != nil {
+		return nil, err
+	}
+	if probe.Problem != "" {
+		return nil, errors.New("its first calls do not work: " + probe.Problem)
+	}
+
+	session.Confirm = func(log *reports.Log) { confirm(ctx, base, log) }
+	return engine.Run(ctx, session)
+}
+
+// baselineOf keeps what the old build can excuse: its failures, and the checks that its library leaves undecided.
+func baselineOf(results []reports.Result) *reports.Baseline {
+	b := &reports.Baseline{Verdicts: map[string]reports.Verdict{}, Symptoms: map[string][]reports.Symptom{}}
+	for _, r := range results {
+		// A machine that is too slow for both builds must not make a run pass.
+		wasTooSlow := r.Verdict == reports.Inconclusive && slices.Contains(trace.TimedCodes, r.Code)
+
+		switch {
+		case r.Verdict == reports.NotRun:
+		case r.Verdict.IsFailure():
+			b.Verdicts[r.Check] = r.Verdict
+			b.Symptoms[r.Check] = r.Observed()
+		case r.Verdict == reports.Pass, r.Verdict == reports.Inconclusive && !wasTooSlow:
+			b.Verdicts[r.Check] = r.Verdict
+		default: // with this verdict, each failure of the new build is new
+			b.Verdicts[r.Check] = reports.Inapplicable
+		}
+	}
+	return b
+}
+
+// expectedPasses makes a check fail that no longer applies. An inconclusive check may have passed, which its repetitions will show.
+func expectedPasses(results []reports.Result) (all []reports.Expectation) {
+	reasons := map[reports.Verdict]string{
+		reports.Pass:         "the old build has passed the check",
+		reports.Inconclusive: "the check has applied to the old build",
+	}
+
+	for _, r := range results {
+		if reason, mustApply := reasons[r.Verdict]; mustApply {
+			all = append(all, reports.Expectation{Check: r.Check, Verdict: reports.Pass, Reason: reason})
+		}
+	}
+	return all
+}

@@ -1,0 +1,207 @@
+package clients
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
+	"github.com/nacos-tck/nacos-tck/internal/gate/suspect"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// lossCodes are the reason codes of lost data, wrong data and crashes. No repetition of the same build clears them.
+var lossCodes = []string{trace.Missing, trace.Wrong, reports.ClientCrashed}
+
+// confirmation repeats checks after the main run.
+type confirmation struct {
+	options Options
+	// log has the results of the main run. Its end has the outcome.
+	log     *reports.Log
+	outcome *reports.Confirmation
+}
+
+// confirm repeats the results that would change the exit code, and may be due to chance. It starts nothing if there are none.
+func confirm(ctx context.Context, o Options, log *reports.Log) {
+	began := time.Now()
+	c := confirmation{options: o, log: log, outcome: &reports.Confirmation{HasBase: o.Base != nil}}
+	log.End.Confirmation = c.outcome
+
+	if o.Budget == 0 {
+		c.repeatDoubtful(ctx)
+	}
+	if o.Base != nil {
+		c.repeatSuspects(ctx)
+	}
+	c.outcome.Lasted = time.Since(began)
+}
+
+// repeatDoubtful records the doubtful checks twice more, and replaces each result about which a recording says more.
+func (c confirmation) repeatDoubtful(ctx context.Context) {
+	doubtful := lists.Filter(reports.Assemble(c.log).Checks, c.isDoubtful)
+	if len(doubtful) == 0 {
+		return
+	}
+
+	var ids []string
+	for _, check := range doubtful {
+		ids = append(ids, check.ID)
+	}
+
+	round := suspect.WholeChecks(ids)
+	round.Times = 2
+	c.announce(round, "because their results may be due to timing")
+
+	recordings, err := repeat(ctx, c.options, round)
+	c.noteProblem("the tested build", err)
+
+	for _, earlier := range doubtful {
+		again := lists.Filter(slices.Concat(recordings...), func(r reports.Result) bool { return r.Check == earlier.ID })
+		c.replace(earlier, again)
+	}
+}
+
+func (c confirmation) isDoubtful(check reports.CheckResult) bool {
+	switch {
+	case check.Expectation.Status == reports.Expected:
+		return false
+	case check.Verdict == reports.Inconclusive:
+		return true
+	case check.Expectation.Status == reports.Stale: // a race does not show in every run
+		return check.Verdict == reports.Pass
+	}
+
+	// With an old build, each new failure is a suspect. A check can stop to apply because of a known race in the check that it builds on.
+	hasOnlyFile := c.options.Base == nil && len(c.options.Expectations) > 0
+	return hasOnlyFile && (check.Code == trace.TooLate || check.Code == reports.NoLongerApplies)
+}
+
+// replace chooses among the repetitions of a check. A loss comes first, so that the other recording cannot hide it.
+func (c confirmation) replace(earlier reports.CheckResult, again []reports.Result) {
+	round := suspect.WholeChecks([]string{earlier.ID})
+	isExpected := func(r reports.Result) bool {
+		return round.Judge(c.log, [][]reports.Result{{r}})[0].Expectation.Status == reports.Expected
+	}
+	isNewLoss := func(r reports.Result) bool {
+		return r.Verdict.IsFailure() && slices.Contains(lossCodes, r.Code) && !isExpected(r)
+	}
+
+	decided := lists.Filter(again, func(r reports.Result) bool { return r.Verdict != reports.Inconclusive && r.Verdict != reports.NotRun })
+	candidates := slices.Concat(lists.Filter(decided, isNewLoss), lists.Filter(decided, isExpected))
+	if earlier.Verdict == reports.Inconclusive {
+		candidates = append(candidates, decided...)
+	}
+	if len(candidates) == 0 {
+		return
+	}
+
+	result := candidates[0]
+	result.Evidence = nil // the log lacks the events of repetitions
+	result.Allowed = nil
+	c.outcome.Results = append(c.outcome.Results, result)
+
+	if earlier.Verdict == reports.Fail {
+		c.outcome.Mistimed = append(c.outcome.Mistimed, earlier.ID+": "+earlier.Reason)
+	}
+}
+
+// repeatSuspects runs rounds on both builds, until each entry that would fail the run is confirmed or has no suspects left.
+func (c confirmation) repeatSuspects(ctx context.Context) {
+	suspects := suspect.NewList(c.log.Header.Baseline, true)
+	suspects.LossCodes = lossCodes
+
+	for ctx.Err() == nil {
+		round := suspects.Next(reports.Assemble(c.log))
+		if len(round.Cases) == 0 {
+			break
+		}
+
+		c.announce(round, "on both builds, to confirm suspected changes")
+		suspects.Count(c.repeatOnBoth(ctx, round))
+		c.outcome.Suspects = suspects.Decided()
+	}
+
+	// A race can need the load of a whole run. So the old build gets that load again before the new build is blamed for a rare loss.
+	const mostWholeRuns = 2
+	for run := 0; run < mostWholeRuns && suspects.HasUncleared() && ctx.Err() == nil; run++ {
+		round := suspect.WholeChecks(c.selectedChecks())
+		c.announce(round, "on the old build, to see whether it has a rare failure too")
+
+		recordings, err := repeat(ctx, c.options.onBase(), round)
+		c.noteProblem("the old build", err)
+
+		suspects.CountOnOld(round.Judge(c.log, recordings))
+		c.outcome.Suspects = suspects.Decided()
+	}
+}
+
+// repeatOnBoth runs both builds side by side, so that they meet the same load. They share the limit of adapter processes.
+func (c confirmation) repeatOnBoth(ctx context.Context, round suspect.Round) (onNew, onOld []reports.CheckResult) {
+	o := c.options
+	o.MaxLive = (o.MaxLive + 1) / 2
+
+	var ofOld [][]reports.Result
+	var oldErr error
+	var running sync.WaitGroup
+	running.Go(func() { ofOld, oldErr = repeat(ctx, o.onBase(), round) })
+
+	ofNew, newErr := repeat(ctx, o, round)
+	running.Wait()
+
+	c.noteProblem("the tested build", newErr)
+	c.noteProblem("the old build", oldErr)
+	return round.Judge(c.log, ofNew), round.Judge(c.log, ofOld)
+}
+
+// repeat records a round on one build, and returns the results of each recording.
+func repeat(ctx context.Context, o Options, round suspect.Round) ([][]reports.Result, error) {
+	o.Select = slices.Sorted(maps.Keys(round.Cases))
+	o.Copies = engine.Copies{Parallel: round.Times, Sequential: round.SequentialTimes}
+	o.Budget = 0
+	o.Sink = nil
+	o.Observer = nil
+
+	session, probe, err := prepare(ctx, o)
+	if err != nil {
+		return nil, err
+	}
+	if probe.Problem != "" {
+		return nil, errors.New("its first calls do not work: " + probe.Problem)
+	}
+
+	log, err := engine.Run(ctx, session)
+	if err != nil {
+		return nil, err
+	}
+	return session.Plan.ResultsOfCopies(log), nil
+}
+
+func (c confirmation) selectedChecks() (ids []string) {
+	for _, check := range c.log.Plan.Checks {
+		if check.NotRun == "" {
+			ids = append(ids, check.ID)
+		}
+	}
+	return ids
+}
+
+// noteProblem keeps the first error.
+func (c confirmation) noteProblem(build string, err error) {
+	if err != nil {
+		c.outcome.Problem = cmp.Or(c.outcome.Problem, fmt.Sprintf("%s: %v", build, err))
+	}
+}
+
+// announce calls the method Repeating of an observer that has one.
+func (c confirmation) announce(round suspect.Round, purpose string) {
+	if o, ok := c.options.Observer.(interface{ Repeating(int, string) }); ok {
+		o.Repeating(len(round.Cases), purpose)
+	}
+}
