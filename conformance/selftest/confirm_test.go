@@ -54,7 +54,7 @@ var (
 	openPublication = fault{
 		"auth.sweep.callers.publish-v1-client",
 		func(_ *fixtures.Target, r *http.Request) bool {
-			_, isAdministrator := r.Header["Accesstoken"]
+			isAdministrator := r.Header.Get("Accesstoken") != "" || r.Header.Get("Authorization") != ""
 			token := r.URL.Query().Get("accessToken")
 			return isRoute(r, "POST /v1/cs/configs") && !isAdministrator && (token == "" || token == "forged")
 		},

@@ -229,7 +229,7 @@ func (f *benchFlags) runAndRead(test func() error, read func(directory string) e
 		return err
 	}
 	err = test()
-	if _, missing := os.Stat(filepath.Join(f.out, bench.ResultFile)); missing != nil {
+	if _, statErr := os.Stat(filepath.Join(f.out, bench.ResultFile)); statErr != nil {
 		return err
 	}
 	if exit.Code(err) == reports.ExitInconclusive { // a doubtful result can still be clearly worse

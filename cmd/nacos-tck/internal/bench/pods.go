@@ -187,7 +187,7 @@ func (f *benchFlags) merge(c *cobra.Command, log []byte) error {
 		return err
 	}
 	err = Merge(c.OutOrStdout(), []string{file}, cmp.Or(f.out, dir))
-	if _, missing := os.Stat(filepath.Join(f.out, report.PageFile)); f.out != "" && missing == nil {
+	if _, statErr := os.Stat(filepath.Join(f.out, report.PageFile)); f.out != "" && statErr == nil {
 		fmt.Fprintf(c.ErrOrStderr(), "Written to %s: open %s in a browser.\n", f.out, report.PageFile)
 	}
 	if exit.Code(err) == reports.ExitExpected {

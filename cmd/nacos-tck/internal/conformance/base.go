@@ -34,7 +34,7 @@ func (f *conformanceFlags) completeTargets(c *cobra.Command) error {
 	f.old = &cli.TargetFlags{}
 	f.tested.Spec, f.old.Spec = f.target.Against(f.base)
 	_, unknownLine := release.Select(f.base)
-	_, missing := os.Stat(f.old.Dist)
+	_, statErr := os.Stat(f.old.Dist)
 
 	// With a stored baseline, the old build starts late or never. So its mistakes must show now.
 	switch {
@@ -42,7 +42,7 @@ func (f *conformanceFlags) completeTargets(c *cobra.Command) error {
 		return exit.Usage("--base: expected the old build, found an empty name")
 	case f.old.IsReference() && unknownLine != nil:
 		return exit.Usage("--base: %w", unknownLine)
-	case f.old.Dist != "" && missing != nil:
+	case f.old.Dist != "" && statErr != nil:
 		return exit.Usage("--base: expected a distribution, or a command with {port}, found no file %s", f.target.Hide(f.base))
 	case f.old.Dist != "" && cli.IsOfEarlierRun(f.base):
 		return exit.Usage("--base: expected the old build, found the results of a run in %s: name those with --baseline", f.base)
