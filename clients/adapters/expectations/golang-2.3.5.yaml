@@ -47,7 +47,7 @@ known:
     verdict: fail
     reason: >-
       `ListenConfig` drops the callback if the configuration has one already (`clients/config_client/config_client.go:325`).
-  - checks: [client.config.notification-during-listen.grpc, client.listeners.adding.config]
+  - checks: [client.config.notification-during-listen.grpc, client.listeners.adding.config, client.concurrency.listeners-added-again.config]
     verdict: fail
     mayPass: true
     reason: >-
@@ -70,3 +70,17 @@ known:
     verdict: fail
     reason: >-
       Only `GetConfig` looks for a failover file (`clients/config_client/config_client.go:192`).
+  - checks: [client.connection.address-forms.scheme-naming, client.connection.address-forms.scheme-config]
+    verdict: fail
+    reason: >-
+      Requests over HTTP take a host that begins with a scheme, but gRPC gets it as a part of the name (`common/remote/rpc/grpc_client.go:170`).
+  - checks: [client.invariants.pushes-answered.connection-effects-config, client.invariants.pushes-answered.listeners-removal]
+    verdict: fail
+    reason: >-
+      A notification gets no answer if the last listener of its configuration has been removed (`clients/config_client/config_proxy.go:223`).
+  - checks: [client.concurrency.calls-recover.naming]
+    verdict: fail
+    mayPass: true
+    reason: >-
+      The redo waits to queue a reconnection, while the reconnection waits to queue an event for the redo
+      (`common/remote/rpc/rpc_client.go:410` and `:348`). This deadlock shows in most runs.

@@ -40,7 +40,7 @@ known:
     verdict: fail
     reason: >-
       The package cluster-client does not pass `unSubscribe` on to the real client (`cluster-client/lib/leader.js:126`).
-  - checks: [client.lifecycle.clients-apart.config, client.lifecycle.processes-apart.config]
+  - checks: [client.lifecycle.clients-apart.config, client.lifecycle.processes-apart.config, client.concurrency.data-current.config]
     verdict: fail
     reason: >-
       All configuration clients of a machine share one leader, whose name has only the address server in it

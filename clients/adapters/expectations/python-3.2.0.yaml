@@ -56,7 +56,11 @@ known:
     verdict: fail
     reason: >-
       The client logs in only when its token is about to expire (`transport/auth_client.py:24`).
-  - checks: [client.listeners.calling.naming, client.listeners.adding.naming]
+  - checks:
+      - client.listeners.calling.naming
+      - client.listeners.adding.naming
+      - client.invariants.pushes-answered.listeners-calling
+      - client.invariants.pushes-answered.listeners-adding
     verdict: fail
     reason: >-
       Callbacks run under the lock of the cache, which reads and subscriptions need too (`naming/cache/service_info_cache.py:100` and `:105`).
@@ -83,3 +87,18 @@ known:
     reason: >-
       After a read, the configuration is marked as current, also if a notification has come meanwhile
       (`config/cache/config_subscribe_manager.py:86`). This race shows in some runs only.
+  - checks: [client.invariants.pushes-answered.listeners-throwing]
+    verdict: fail
+    reason: >-
+      Callbacks run before the answer to their push, so an exception in a callback skips the answer (`transport/grpc_client.py:158` and `:187`).
+  - checks:
+      - client.concurrency.instances-restored.naming
+      - client.concurrency.data-current.naming
+      - client.concurrency.data-current.config
+      - client.concurrency.closes.config
+    verdict: fail
+    mayPass: true
+    reason: >-
+      Each broken stream queues a reconnection, which later closes a working connection (`transport/rpc_client.py:415`). A request on that
+      connection raises `CancelledError`, which ends the task for the redo or for the listeners for good
+      (`redo/abstract_redo_service.py:49`, `config/remote/config_grpc_client_proxy.py:238`). This race shows in some runs only.

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"os"
 	"path/filepath"
 	"runtime/debug"
@@ -45,7 +44,7 @@ func hello() adapter.Hello {
 	capabilities := []adapter.Capability{
 		adapter.Naming, adapter.Config, adapter.GRPC, adapter.Batch, adapter.Persistent, adapter.Clusters, adapter.Selection,
 		adapter.Picking, adapter.EmptyProtection, adapter.DiskCache, adapter.CompareAndSwap, adapter.Snapshot, adapter.ConfigFailover,
-		adapter.AddressServer, adapter.Login, adapter.KeptArguments,
+		adapter.AddressServer, adapter.Login, adapter.KeptArguments, adapter.AddressForms,
 	}
 	if _, err := processorTime(); err == nil {
 		capabilities = append(capabilities, adapter.ProcessorTime)
@@ -149,16 +148,16 @@ func settings(c adapter.Command) (vo.NacosClientParam, error) {
 	}
 	param := vo.NacosClientParam{ClientConfig: config}
 	for _, server := range c.Servers {
-		host, portText, err := net.SplitHostPort(server)
-		if err != nil {
-			return param, err
+		// The SDK takes the port apart from the rest of the address, which can begin with a scheme.
+		colon := strings.LastIndex(server, ":")
+		port, err := strconv.ParseUint(server[colon+1:], 10, 16)
+		if err != nil || colon < 0 {
+			return param, fmt.Errorf("expected an address that ends with a port, found %q", server)
 		}
 
-		port, err := strconv.ParseUint(portText, 10, 16)
-		if err != nil {
-			return param, err
-		}
-		param.ServerConfigs = append(param.ServerConfigs, *constant.NewServerConfig(host, port))
+		address := constant.NewServerConfig(server[:colon], port)
+		address.ContextPath = cmp.Or(c.ContextPath, address.ContextPath)
+		param.ServerConfigs = append(param.ServerConfigs, *address)
 	}
 	return param, nil
 }

@@ -8,8 +8,11 @@ import { given, notify } from './protocol.js';
  * @param {Settings} settings
  * @returns {Promise<Client>}
  */
-export async function createConfigClient({ servers, addressServer, namespace, username, password, cacheDir }) {
-  const options = given({ serverAddr: servers?.join(), endpoint: addressServer, namespace, username, password, cacheDir });
+export async function createConfigClient({ servers, addressServer, contextPath, namespace, username, password, cacheDir }) {
+  const options = given({
+    serverAddr: servers?.join(), endpoint: addressServer, namespace, username, password, cacheDir,
+    contextPath: contextPath?.slice(1), // the SDK adds the slash
+  });
   const sdk = new nacos.NacosConfigClient(options);
   await sdk.ready();
 

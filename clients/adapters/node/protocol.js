@@ -18,6 +18,7 @@
  * @property {'naming' | 'config'} kind
  * @property {string[]} [servers]
  * @property {string} [addressServer]
+ * @property {string} [contextPath]
  * @property {string} [namespace]
  * @property {string} [username]
  * @property {string} [password]
@@ -38,6 +39,7 @@
  * @property {string} listener
  * @property {'call'} [behaviour]
  * @property {Command} [call]
+ * @property {boolean} [clientsOpen]
  */
 
 /** @typedef {{ id: number, op: string, client: string } & Settings & Arguments} Command */

@@ -18,6 +18,7 @@ SDK = "nacos-sdk-python"
 CAPABILITIES = [
     "naming", "config", "grpc", "batch", "persistent", "clusters", "select", "empty-protection", "disk-cache",
     "cas", "snapshot", "config-failover", "address-server", "login", "throwing-listener", "cpu-time", "kept-arguments",
+    "address-forms", "exit",
 ]  # fmt: skip
 
 clients: dict[str, NamingClient | ConfigClient] = {}
@@ -32,6 +33,8 @@ def settings(command: Fields) -> ClientConfig:
         log_dir=os.path.join(os.environ["NACOS_TCK_HOME"], "logs"),
     )
     config.set_cache_dir(command["cacheDir"])
+    if "contextPath" in command:
+        config.context_path = command["contextPath"]
     if "namespace" in command:
         config.namespace_id = command["namespace"]
     if "emptyProtection" in command:
@@ -72,16 +75,26 @@ async def answer(command: Fields) -> None:
     send({"type": "answer", "id": command["id"], **result})
 
 
-def main() -> None:
-    # The SDK has the event loop to itself, so the adapter can exit although the SDK blocks the loop.
-    loop = asyncio.new_event_loop()
-    threading.Thread(target=loop.run_forever, daemon=True).start()
-    send({"type": "hello", "protocol": 1, "sdk": SDK, "version": version(SDK), "capabilities": CAPABILITIES})
+def read_commands(loop: asyncio.AbstractEventLoop, ending: asyncio.Event) -> None:
+    """Runs in its own thread, so that the adapter can exit although the SDK blocks the loop."""
     running = []  # the loop keeps only weak references to its tasks
     for line in sys.stdin.buffer:
-        running.append(asyncio.run_coroutine_threadsafe(answer(json.loads(line)), loop))
+        command = json.loads(line)
+        if command["op"] == "exit":
+            send({"type": "answer", "id": command["id"]})
+            loop.call_soon_threadsafe(ending.set)
+            return
+        running.append(asyncio.run_coroutine_threadsafe(answer(command), loop))
     os._exit(0)  # does not wait for the threads of gRPC
 
 
+async def main() -> None:
+    send({"type": "hello", "protocol": 1, "sdk": SDK, "version": version(SDK), "capabilities": CAPABILITIES})
+
+    ending = asyncio.Event()
+    threading.Thread(target=read_commands, args=(asyncio.get_running_loop(), ending)).start()
+    await ending.wait()
+
+
 if __name__ == "__main__":
-    main()
+    asyncio.run(main())

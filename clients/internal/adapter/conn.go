@@ -103,6 +103,9 @@ func (c *Conn) Call(ctx context.Context, command Command) (Message, error) {
 		case m := <-answer:
 			return m, nil
 		case <-c.life.Done():
+			if len(answer) > 0 { // it was the last thing that the adapter wrote
+				return <-answer, nil
+			}
 			return Message{}, c.Err()
 		case <-ctx.Done():
 			return Message{}, context.Cause(ctx)
@@ -125,6 +128,9 @@ func (c *Conn) Done() <-chan struct{} { return c.life.Done() }
 
 // Err says why Done is closed.
 func (c *Conn) Err() error { return context.Cause(c.life) }
+
+// Succeeded reports whether the adapter has ended with the exit code 0. It stops an adapter that still runs.
+func (c *Conn) Succeeded() bool { return c.stop() == statusOfSuccess }
 
 // Close ends the adapter and waits for its end.
 func (c *Conn) Close() {

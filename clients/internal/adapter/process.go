@@ -37,6 +37,9 @@ type Process struct {
 	Secrets redact.Secrets
 }
 
+// statusOfSuccess is what Process.Stop returns for the exit code 0.
+const statusOfSuccess = "exit status 0"
+
 // Starter starts an adapter. Its context only bounds the start.
 type Starter func(context.Context, Environment) (*Process, error)
 
@@ -149,7 +152,7 @@ func InProcess(serve func(ctx context.Context, env Environment, in io.Reader, ou
 			if err := serve(ctx, env, in, out); err != nil {
 				status <- err.Error()
 			} else {
-				status <- "exit status 0"
+				status <- statusOfSuccess
 			}
 		}()
 		stop := func() string {

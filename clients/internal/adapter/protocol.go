@@ -49,12 +49,15 @@ const (
 	ThrowingListener Capability = "throwing-listener"
 	ProcessorTime    Capability = "cpu-time"
 	KeptArguments    Capability = "kept-arguments"
+	AddressForms     Capability = "address-forms"
+	Exiting          Capability = "exit"
 )
 
 // Capabilities are all that an adapter can declare to this version of nacos-tck.
 var Capabilities = []Capability{
 	Naming, Config, GRPC, HTTP, UDP, Batch, Persistent, Clusters, Selection, Picking, EmptyProtection, DiskCache, NamingFailover,
 	CompareAndSwap, Snapshot, ConfigFailover, FuzzyWatching, AddressServer, Login, ThrowingListener, ProcessorTime, KeptArguments,
+	AddressForms, Exiting,
 }
 
 // Op is the operation of a command.
@@ -82,6 +85,7 @@ const (
 	OpFuzzyWatch     Op = "fuzzyWatch"
 	OpCPUTime        Op = "cpuTime"
 	OpPing           Op = "ping"
+	OpExit           Op = "exit"
 )
 
 // Behaviour is what a listener does after it has written its event.
@@ -105,6 +109,7 @@ type Command struct {
 	Kind             Capability `json:"kind,omitempty"`
 	Servers          []string   `json:"servers,omitempty"`
 	AddressServer    string     `json:"addressServer,omitempty"`
+	ContextPath      string     `json:"contextPath,omitempty"`
 	Namespace        string     `json:"namespace,omitempty"`
 	Username         string     `json:"username,omitempty"`
 	Password         string     `json:"password,omitempty"`
@@ -132,6 +137,9 @@ type Command struct {
 	// Call is the command that a listener with the behaviour Calls runs.
 	Call    *Command `json:"call,omitempty"`
 	Pattern string   `json:"pattern,omitempty"`
+
+	// ClientsOpen says that the application has not closed its clients before OpExit.
+	ClientsOpen bool `json:"clientsOpen,omitempty"`
 }
 
 // Instance is an instance of a service as the library takes and returns it.

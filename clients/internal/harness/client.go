@@ -77,6 +77,29 @@ func (p *Process) Stop() {
 	p.conn.Close()
 }
 
+// Exit lets the program of the adapter come to its end, and marks the end of the process if that comes within the limit.
+func (p *Process) Exit(name string, command adapter.Command, limit time.Duration) {
+	p.stop() // a program that is ending answers no ping
+	command.Op = adapter.OpExit
+	p.Call(name, command)
+
+	timeout := time.NewTimer(limit)
+	defer timeout.Stop()
+	select {
+	case <-p.conn.Done():
+	case <-timeout.C:
+		return
+	case <-p.env.ctx.Done():
+		return
+	}
+
+	if errors.Is(p.conn.Err(), adapter.ErrEnded) && p.conn.Succeeded() {
+		p.env.mark(Exited, "")
+	} else {
+		p.env.fail(p.conn.Err())
+	}
+}
+
 // watch ends the scenario when the adapter fails, and notes when it is late.
 func (p *Process) watch(ctx context.Context) {
 	ticker := time.NewTicker(pingInterval)

@@ -1,6 +1,7 @@
 package harness
 
 import (
+	"math/rand/v2"
 	"sync/atomic"
 	"time"
 
@@ -18,15 +19,41 @@ func (e *Env) Unreachable(fault trace.Fault, meanwhile func(), servers ...*refse
 	e.Fault(fault, func() {
 		for _, server := range servers {
 			server.DropPushes(refserver.Always, isLostDatagram)
-			server.RefuseConnections(true)
 		}
-		for _, server := range servers {
-			server.CloseConnections()
+		refuse(meanwhile, servers)
+	})
+}
+
+// refuse closes all connections of the servers, and refuses new ones while a function runs.
+func refuse(meanwhile func(), servers []*refserver.Server) {
+	for _, server := range servers {
+		server.RefuseConnections(true)
+	}
+	for _, server := range servers {
+		server.CloseConnections()
+	}
+
+	meanwhile()
+
+	for _, server := range servers {
+		server.RefuseConnections(false)
+	}
+}
+
+// Flap cuts the connections of the servers again and again, at random times. A function runs during the last cut.
+func (e *Env) Flap(random *rand.Rand, length time.Duration, inLastCut func(), servers ...*refserver.Server) {
+	// Times of each magnitude are equally likely, so that cuts meet the set-up of a connection as well as the redo after it.
+	pause := func() { e.Sleep(time.Duration(20+random.IntN(20)) * time.Millisecond << random.IntN(5)) }
+
+	e.Fault(trace.Fault{Kind: trace.Flapping}, func() {
+		for end := e.Now() + length; e.Now() < end; pause() {
+			refuse(pause, servers)
 		}
-		meanwhile()
-		for _, server := range servers {
-			server.RefuseConnections(false)
-		}
+
+		refuse(func() {
+			inLastCut()
+			e.Sleep(time.Second)
+		}, servers)
 	})
 }
 

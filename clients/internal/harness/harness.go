@@ -49,6 +49,8 @@ const (
 	Unsupported = "unsupported"
 	// Flooded says that the observation has ended early, because the client was in a busy loop.
 	Flooded = "too many events"
+	// Exited is the moment at which an adapter has ended by itself with the exit code 0, after Process.Exit.
+	Exited = "process ended"
 	// SetUpDone is the moment of the first fault or mark.
 	SetUpDone = "set-up done"
 	// Disturbed has a fault that begins before the set-up ends, and that no event shows.

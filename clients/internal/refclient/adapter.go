@@ -10,9 +10,11 @@ import (
 	"os"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )
@@ -42,6 +44,8 @@ type process struct {
 	output chan adapter.Message
 	// usedArguments has the values of Command.Arguments so far.
 	usedArguments sync.Map
+	// closing counts the closes that are running, for a defect.
+	closing atomic.Int32
 
 	mu      sync.Mutex
 	clients map[string]*client
@@ -77,9 +81,24 @@ func (a Adapter) Serve(ctx context.Context, env adapter.Environment, in io.Reade
 			return nil
 		case err != nil:
 			return fmt.Errorf("read a command: %w", err)
+		case command.Op == adapter.OpExit:
+			return p.exit(command)
 		}
 		p.tasks.Go(func() { p.answer(command) })
 	}
+}
+
+// exit is the end of the program of an application. The tasks of clients do not hold it up.
+func (p *process) exit(command adapter.Command) error {
+	p.write(adapter.Message{Type: adapter.TypeAnswer, ID: command.ID})
+
+	switch {
+	case p.Defects.CrashesAtExit:
+		return errors.New("exit status 134")
+	case p.Defects.OutlivesClose, p.Defects.OutlivesProgram && command.ClientsOpen:
+		<-p.ctx.Done()
+	}
+	return nil
 }
 
 // Hello describes the client.
@@ -87,7 +106,7 @@ func (a Adapter) Hello() adapter.Hello {
 	capabilities := []adapter.Capability{
 		adapter.Naming, adapter.Config, adapter.Persistent, adapter.Clusters, adapter.Selection, adapter.Picking, adapter.EmptyProtection,
 		adapter.DiskCache, adapter.NamingFailover, adapter.CompareAndSwap, adapter.Snapshot, adapter.ConfigFailover, adapter.AddressServer,
-		adapter.Login, adapter.ThrowingListener, adapter.ProcessorTime, adapter.KeptArguments,
+		adapter.Login, adapter.ThrowingListener, adapter.ProcessorTime, adapter.KeptArguments, adapter.AddressForms, adapter.Exiting,
 	}
 	switch {
 	case a.HTTP && a.Habits.PollsOnly:
@@ -153,6 +172,7 @@ func (p *process) execute(command adapter.Command) (adapter.Message, error) {
 	case c == nil:
 		return adapter.Message{}, errUnsupported
 	case command.Op == adapter.OpClose:
+		p.crashIfClosesOverlap()
 		return adapter.Message{}, c.close()
 	case c.naming != nil:
 		return p.executeNaming(c.naming, command)
@@ -196,6 +216,19 @@ func (p *process) create(command adapter.Command) (err error) {
 	}
 	p.clients[command.Client] = c
 	return nil
+}
+
+func (p *process) crashIfClosesOverlap() {
+	if !p.Defects.CrashesAtConcurrentCloses {
+		return
+	}
+
+	running := p.closing.Add(1)
+	defer p.closing.Add(-1)
+	if running > 1 {
+		p.crash()
+	}
+	poll.Sleep(p.ctx, busyPause) // in virtual time, calls overlap only while they wait
 }
 
 // close ends the tasks of the client, which close their connections.

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/session/javaclient"
@@ -36,6 +37,8 @@ type config struct {
 
 	mu      sync.Mutex
 	entries map[api.Config]*entry
+	// lastRemoval is for a defect.
+	lastRemoval time.Time
 }
 
 // entry is a configuration with listeners.
@@ -43,6 +46,8 @@ type entry struct {
 	// content is that of the server, "" if the configuration does not exist. failover replaces it if it is not empty.
 	content, failover string
 	listeners         map[string]*configListener
+	// hadFailover is for a defect.
+	hadFailover bool
 }
 
 type configListener struct {
@@ -141,6 +146,10 @@ func (c *config) write(r api.Request) error {
 func (c *config) listen(key api.Config, name string, callback func(string)) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if c.defects.losesListener(c.lastRemoval) {
+		return
+	}
+
 	e := c.entries[key]
 	if e == nil {
 		e = &entry{content: c.snapshot(key).read(), listeners: map[string]*configListener{}}
@@ -161,6 +170,7 @@ func (c *config) unlisten(key api.Config, name string) {
 	last := e != nil && (len(e.listeners) == 0 || c.defects.UnsubscribesWithFirstListener) && !c.defects.NeverUnsubscribes
 	if last {
 		delete(c.entries, key)
+		c.lastRemoval = time.Now()
 	}
 	c.mu.Unlock()
 	if last {
@@ -247,6 +257,11 @@ func (c *config) readFailoverFiles() {
 	defer c.mu.Unlock()
 	for key, e := range c.entries {
 		e.failover = c.failover(key).read()
+		if e.hadFailover && c.defects.TellsFailoverFileOnce {
+			e.failover = ""
+		}
+		e.hadFailover = e.hadFailover || e.failover != ""
+
 		c.notify(e)
 	}
 }

@@ -30,6 +30,8 @@ const (
 	name = "Nacos-Java-Client:v1.4.8"
 	// ownIP is the address at which the client receives pushes over UDP.
 	ownIP = "127.0.0.1"
+	// defaultContextPath begins the paths of HTTP requests, unless the settings have another context path.
+	defaultContextPath = "/nacos"
 	// requestTimeout limits each request but a long poll.
 	requestTimeout = javaclient.RequestTimeout
 	// busyPause is the pause of defects that repeat something as fast as they can. Without any pause, virtual time would stand still.
@@ -65,6 +67,9 @@ type core struct {
 // context of its process at the latest.
 func (c *core) start(process context.Context) {
 	c.ctx, c.cancel = context.WithCancel(process)
+	if !c.defects.KeepsScheme {
+		c.settings.Servers = withoutScheme(c.settings.Servers)
+	}
 	c.servers.replace(c.settings.Servers)
 	if c.defects.KnowsOneServer && len(c.settings.Servers) > 1 {
 		c.servers.replace(c.settings.Servers[:1])
@@ -189,7 +194,12 @@ func (c *core) sendTo(ctx context.Context, server string, r wire.HTTPRequest, li
 	header := map[string]string{"User-Agent": name, "Client-Version": name, "Nacos-Request-Id": c.newRequestID()}
 	maps.Copy(header, r.Header)
 	r.Header = header
-	return wire.HTTPOptions{Address: server, ContextPath: "/nacos", Dial: c.network.Dial}.Send(ctx, r, limit)
+
+	contextPath := defaultContextPath
+	if c.settings.ContextPath != "" && !c.defects.IgnoresContextPath {
+		contextPath = c.settings.ContextPath
+	}
+	return wire.HTTPOptions{Address: server, ContextPath: contextPath, Dial: c.network.Dial}.Send(ctx, r, limit)
 }
 
 // newRequestID returns a random UUID.

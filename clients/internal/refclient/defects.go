@@ -2,6 +2,7 @@ package refclient
 
 import (
 	"strings"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -16,9 +17,14 @@ type Defects struct {
 	AssumesAbilities     bool // registers persistent instances over gRPC with any server
 	IgnoresAbilities     bool // registers persistent instances over HTTP with any server
 
+	// Addresses.
+	KeepsScheme        bool // takes it for a part of the host name
+	IgnoresContextPath bool
+
 	// Requests of the server.
 	IgnoresDetection               bool
 	AcknowledgesWithoutID          bool
+	IgnoresPushWithIPv6            bool // and does not acknowledge it
 	StopsAtUnknownPush             bool
 	IgnoresPushesAfterReconnecting bool
 	StaysAfterReset                bool
@@ -87,6 +93,7 @@ type Defects struct {
 	DeadlocksInListener           bool // when a listener calls the client
 	LocksListenersInListener      bool // a listener can read, but hangs when it adds a listener
 	DropsListenerOfListener       bool // reports success when a listener adds a listener, and adds none
+	LosesListenerAddedAgain       bool // just after the removal of the last listener
 	StopsAfterPanic               bool
 
 	// Lists of instances.
@@ -111,6 +118,7 @@ type Defects struct {
 	ReadsWithoutCache          bool
 	TrustsListFromDisk         bool
 	KeepsFailoverList          bool // after the switch is turned off
+	UsesFailoverListOnce       bool // until it looks for failover files again
 	HasOtherDefaultNamespace   bool
 	SendsEmptyNamespace        bool
 	DropsIPv6                  bool
@@ -134,6 +142,7 @@ type Defects struct {
 	KeepsSnapshotOfDeleted         bool
 	IgnoresFailoverFile            bool
 	HidesFailoverFileFromListeners bool
+	TellsFailoverFileOnce          bool // and then gives listeners the content of the server again
 	SharesFiles                    bool // with clients of other servers and namespaces
 
 	// Authentication.
@@ -158,8 +167,12 @@ type Defects struct {
 	ChangesArguments          bool // puts the group before the service name in the object of the application
 	IgnoresClose              bool
 	KeepsReadingAddressServer bool // after it is closed
+	CrashesAtConcurrentCloses bool
 	FailsSecondClose          bool
 	DeletesFilesOnClose       bool
+	OutlivesClose             bool // keeps the process alive after the end of its program, although it is closed
+	OutlivesProgram           bool // does that only if it is not closed
+	CrashesAtExit             bool
 }
 
 // keepsOldIntent reports whether an intent, whose request has ended with err, does not replace the one before it.
@@ -176,6 +189,11 @@ func (d Defects) abandonsRedo(a api.Answer) bool {
 		return d.AbandonsRedoAfterError
 	}
 	return d.AbandonsRedoAfterFailedReply && !a.IsMissing()
+}
+
+// losesListener reports whether a new listener is lost, because the last one was removed at a time.
+func (d Defects) losesListener(removed time.Time) bool {
+	return d.LosesListenerAddedAgain && time.Since(removed) < busyPause
 }
 
 // isListen reports whether a request listens to configurations.

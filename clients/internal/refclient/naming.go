@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -44,6 +45,10 @@ type view struct {
 	failover   []adapter.Instance
 	subscribed bool
 	listeners  map[string]*serviceListener
+
+	// lastRemoval and hadFailover are for defects.
+	lastRemoval time.Time
+	hadFailover bool
 }
 
 // serviceListener gets the instances of some clusters.
@@ -188,7 +193,9 @@ func (n *naming) subscribe(s api.Service, clusters []string, name string, callba
 	if isFirst && n.defects.KeepsListAfterRead || !isFirst && n.defects.KeepsListFromLateListener {
 		l.told = v.visible(clusters)
 	}
-	v.listeners[name] = l
+	if !n.defects.losesListener(v.lastRemoval) {
+		v.listeners[name] = l
+	}
 	n.notify(v)
 	n.mu.Unlock()
 	return n.ensureSubscribed(s)
@@ -203,6 +210,7 @@ func (n *naming) unsubscribe(s api.Service, name string) error {
 	last := len(v.listeners) == 0 || n.defects.UnsubscribesWithFirstListener
 	if last {
 		v.subscribed = false
+		v.lastRemoval = time.Now()
 	}
 	n.mu.Unlock()
 	if !last || n.defects.NeverUnsubscribes {
@@ -271,6 +279,11 @@ func (n *naming) readFailoverFiles() {
 	defer n.mu.Unlock()
 	for s, v := range n.views {
 		list := n.readList(listFailoverFile, s)
+		if v.hadFailover && n.defects.UsesFailoverListOnce {
+			list = nil
+		}
+		v.hadFailover = v.hadFailover || len(list) > 0
+
 		if len(list) == 0 && n.defects.KeepsFailoverList || reflect.DeepEqual(list, v.failover) {
 			continue
 		}

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
@@ -40,6 +41,9 @@ func newGRPCNaming(n *naming) *grpcNaming {
 func (g *grpcNaming) onPush(m wire.StreamMessage) bool {
 	if m.Type != "NotifySubscriberRequest" {
 		return g.fuzzy.onPush(m)
+	}
+	if g.defects.IgnoresPushWithIPv6 && strings.Contains(m.Body, "::") {
+		return false
 	}
 	if info := decode[wire.NotifySubscriberRequest](m.Body).ServiceInfo; info != nil && !g.defects.DropsPushedLists {
 		g.update(g.service(text(info.GroupName), text(info.Name)), *info)

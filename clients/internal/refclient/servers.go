@@ -61,6 +61,14 @@ func (l *serverList) withHost(host string) string {
 	return ""
 }
 
+// withoutScheme returns the addresses as host:port.
+func withoutScheme(addresses []string) (bare []string) {
+	for _, address := range addresses {
+		bare = append(bare, strings.TrimPrefix(address, "http://"))
+	}
+	return bare
+}
+
 // hasUnknownName reports whether the name of a listed server cannot be looked up.
 func (c *core) hasUnknownName() bool {
 	return slices.ContainsFunc(c.servers.all(), func(server string) bool {

@@ -63,6 +63,7 @@ func TestCorrectClientPassesEverything(t *testing.T) {
 	for _, over := range transports {
 		log, _ := record(t, over.client(defects{}).Serve, "", engine.Options{All: true})
 		expectCorrectServers(t, log)
+		expectAllInvariantsListed(t, log)
 
 		for _, result := range log.Results {
 			switch {

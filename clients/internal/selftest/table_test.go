@@ -42,6 +42,10 @@ var mutants = []mutant{
 	{"connection.skips-unknown-name.naming", overGRPC, defects{NeedsAllNames: true}, "the call create failed"},
 	{"connection.skips-unknown-name.config", overHTTP, defects{RotatesWithoutRetry: true}, "could not be looked up, the call publish failed"},
 	{"connection.skips-unknown-name.cut", overHTTP, defects{StopsBeatsAfterLookUp: true}, "still lost"},
+	{"connection.address-forms.scheme-naming", overGRPC, defects{KeepsScheme: true}, "no write had succeeded"},
+	{"connection.address-forms.scheme-config", overHTTP, defects{KeepsScheme: true}, "no write had succeeded"},
+	{"connection.address-forms.context-path-naming", overHTTP, defects{IgnoresContextPath: true}, "no write had succeeded"},
+	{"connection.address-forms.context-path-config", overGRPC, defects{IgnoresContextPath: true}, "no write had succeeded"},
 	{"connection.skips-failing-server.naming", overHTTP, defects{StaysOnFailingServer: true}, "answered 503, the call register failed"},
 	{"connection.skips-failing-server.config", overGRPC, defects{NeverChecksHealth: true}, "no write had succeeded"},
 	{"connection.reads-address-list.config", overHTTP, defects{ListsEmptyAddress: true, RotatesWithoutRetry: true}, "of the address server, the call"},
@@ -154,6 +158,7 @@ var mutants = []mutant{
 	{"cache.failover-content.read", overGRPC, defects{IgnoresFailoverFile: true}, `still returned "owner: 0, version: 1"`},
 	{"cache.failover-listener.config", overGRPC, defects{HidesFailoverFileFromListeners: true}, "had not been called"},
 	{"cache.failover-list.read", overGRPC, defects{ReadsWithoutCache: true}, "after the file was written"},
+	{"cache.failover-list.stays", overGRPC, defects{UsesFailoverListOnce: true}, "later 192.0.2.1:8080, although nothing had changed"},
 	{"cache.failover-ends.naming", overGRPC, defects{KeepsFailoverList: true}, "after the failover was ended"},
 
 	// Accounts.
@@ -178,10 +183,29 @@ var mutants = []mutant{
 	{"lifecycle.silent-after-close.address-server", overGRPC, defects{KeepsReadingAddressServer: true}, "still read the address server"},
 	{"lifecycle.close-succeeds.naming", overGRPC, defects{FailsSecondClose: true}, "close 2 of 4 failed"},
 	{"lifecycle.files-kept.snapshot", overGRPC, defects{DeletesFilesOnClose: true}, "was gone"},
+	{"lifecycle.program-ends.closed", overGRPC, defects{OutlivesClose: true}, "the process still ran"},
+	{"lifecycle.program-ends.closed", overHTTP, defects{CrashesAtExit: true}, "exit status 134"},
+	{"lifecycle.program-ends.open", overGRPC, defects{OutlivesProgram: true}, "the process still ran"},
 	{"lifecycle.processor-time.idle", overGRPC, defects{SpinsWhenIdle: true}, "100% of a core"},
 	{"lifecycle.processor-time.errors", overGRPC, defects{SpinsAfterError: true}, "100% of a core"},
 	{"lifecycle.request-rate.forbidden", overHTTP, defects{FloodsAfterError: true}, "requests and attempts to connect in 10 s"},
 	{"lifecycle.arguments-reused.instance", overHTTP, defects{ChangesArguments: true}, "after the second use of the instance"},
 	{"lifecycle.arguments-reused.batch", overGRPC, defects{ChangesArguments: true}, "did not have the instance 192.0.2.2:8080"},
 	{"lifecycle.arguments-reused.subscription", overGRPC, defects{ChangesArguments: true}, "did not have the change"},
+
+	// Many clients at once.
+	{"concurrency.calls-recover.naming", overGRPC, defects{NeverReconnects: true}, "clients still failed"},
+	{"concurrency.instances-restored.naming", overGRPC, defects{DoesNotRegisterAgain: true}, "the server lacked the instance"},
+	{"concurrency.instances-restored.naming", overGRPC, defects{RedoesWithoutMetadata: true}, "with the metadata"},
+	{"concurrency.data-current.naming", overGRPC, defects{DoesNotSubscribeAgain: true}, "still returned 192.0.2.1:8080"},
+	{"concurrency.data-current.config", overGRPC, defects{IgnoresNotification: true}, `had not got "owner: 0, version: 3"`},
+	{"concurrency.listeners-added-again.naming", overHTTP, defects{LosesListenerAddedAgain: true}, "after the change of round 1; the seed was 1"},
+	{"concurrency.listeners-added-again.config", overGRPC, defects{LosesListenerAddedAgain: true}, "after the change of round 1; the seed was 1"},
+	{"concurrency.closes.config", overGRPC, defects{CrashesAtConcurrentCloses: true}, "the adapter has ended"},
+
+	// Rules that hold in every scenario.
+	{"invariants.pushes-answered.discovery-unusual", overGRPC, defects{IgnoresPushWithIPv6: true}, "no answer with its id"},
+	{"invariants.pushes-answered.discovery-clusters", overGRPC, defects{AcknowledgesWithoutID: true}, "no answer with its id"},
+	{"invariants.value-stays.cache-naming-failover", overHTTP, defects{UsesFailoverListOnce: true}, "although nothing had changed"},
+	{"invariants.value-stays.cache-config-failover", overGRPC, defects{TellsFailoverFileOnce: true}, `the listener "watched" got "owner: 0, version: 2"`},
 }

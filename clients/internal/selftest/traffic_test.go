@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
-	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -45,13 +44,8 @@ var purposes = map[string]string{
 // is about, or the unchanged work of a reference server, whose lines pass the checks for servers. Lists obey their request in both cases.
 func expectCorrectServers(t *testing.T, log *reports.Log) {
 	t.Helper()
-	events := map[string][]reports.Event{}
-	for _, e := range log.Events {
-		events[e.Timeline] = append(events[e.Timeline], e)
-	}
-
-	for scenario, logged := range events {
-		for _, e := range trace.Of(engine.NewHistory(engine.Window{}, logged...)).Wire {
+	for scenario, recorded := range tracesIn(log) {
+		for _, e := range recorded.Wire {
 			if problem := problemOf(scenario, e); problem != "" {
 				t.Errorf("in %s, %s: %s%s %.200s → %d %.200s", scenario, problem, e.Operation, e.Query, e.RequestBody, e.Status, e.Body)
 				break

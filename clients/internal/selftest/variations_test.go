@@ -159,6 +159,10 @@ var concerns = map[string]capabilities{
 	"DoesNotSubscribeAgain": {adapter.CanSubscribe},
 	"DeletesFilesOnClose":   {adapter.CanGet},
 	"SavesOnlyReads":        {adapter.CanListen},
+	"IgnoresNotification":   {adapter.CanListen},
+	"TellsFailoverFileOnce": {adapter.CanGet, adapter.CanListen},
+	"IgnoresPushWithIPv6":   {adapter.CanSubscribe},
+	"AcknowledgesWithoutID": {adapter.CanSubscribe},
 	"IgnoresClose":          {adapter.CanRegister},
 	"FloodsAfterError":      {adapter.CanListen},
 	"ListensWithoutToken":   {adapter.CanListen},
@@ -170,7 +174,7 @@ func TestMutantsNeedOnlyTheirOperations(t *testing.T) {
 	t.Parallel()
 	needed := map[string]capabilities{}
 	for _, scenario := range suite.Scenarios() {
-		for _, check := range scenario.Checks {
+		for _, check := range slices.Concat(scenario.Checks, scenario.Invariants()) {
 			for _, need := range slices.Concat(scenario.Needs, check.Needs) {
 				first, _, _ := strings.Cut(string(need), adapter.Or)
 				needed[check.ID] = append(needed[check.ID], adapter.Capability(first))

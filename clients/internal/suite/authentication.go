@@ -64,10 +64,10 @@ func authenticationScenarios() []Scenario {
 }
 
 // guardedServer starts a server that has the account. onLogin is called for each login and can make it fail; it may be nil.
-func guardedServer(e *harness.Env, tokenLife time.Duration, onLogin func() *refserver.Failure) *refserver.Server {
+func guardedServer(e *harness.Env, tokenLife time.Duration, onLogin func() *refserver.Failure, options ...refserver.Option) *refserver.Server {
 	authentication := sharedAuthentication()
 	authentication.TokenLife = tokenLife
-	return e.Server(
+	return e.Server(append(options,
 		refserver.WithAuthentication(authentication),
 		refserver.WithSeed(seed.Seed{
 			Users:       []seed.User{{Name: account.Username, PasswordHash: accountHash}},
@@ -80,7 +80,7 @@ func guardedServer(e *harness.Env, tokenLife time.Duration, onLogin func() *refs
 			}
 			return nil
 		}),
-	)
+	)...)
 }
 
 // sharedAuthentication lets each server accept the tokens of the others, as the servers of a cluster do.

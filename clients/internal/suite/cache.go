@@ -48,7 +48,7 @@ func cacheScenarios() []Scenario {
 		},
 		{
 			ID: "cache.disk", Description: "A new process starts with lists on disk that have changed on the server.",
-			Duration: 10 * time.Second, Needs: needs{adapter.Naming, adapter.DiskCache}, Run: restartWithLists, Checks: disk,
+			Duration: 22 * time.Second, Needs: needs{adapter.Naming, adapter.DiskCache}, Run: restartWithLists, Checks: disk,
 		},
 		{
 			ID: "cache.snapshot", Description: "Configurations are read, change or are deleted, and are read during an outage, also by a new process.",
@@ -65,16 +65,17 @@ func cacheScenarios() []Scenario {
 		},
 		{
 			ID: "cache.naming-failover", Description: "A subscribed service gets a failover file, whose switch is turned on and off.",
-			Duration: 14 * time.Second, Needs: needs{readsService, adapter.NamingFailover},
+			Duration: 38 * time.Second, Needs: needs{readsService, adapter.NamingFailover},
 			Run: func(e *harness.Env) { useFailoverFile(namingSubject(e)) },
 			Checks: []Check{
 				{ID: "cache.failover-list.read", Verify: failoverRead},
+				{ID: "cache.failover-list.stays", Verify: provided(failoverRead, valuesStay)},
 				{ID: "cache.failover-ends.naming", Verify: failoverEnds},
 			},
 		},
 		{
 			ID: "cache.config-failover", Description: "A configuration with a listener gets a failover file, which is then deleted.",
-			Duration: 8 * time.Second, Needs: needs{adapter.Config, adapter.ConfigFailover},
+			Duration: 32 * time.Second, Needs: needs{adapter.Config, adapter.ConfigFailover},
 			Run: func(e *harness.Env) { useFailoverFile(configSubject(e)) },
 			Checks: []Check{
 				{ID: "cache.failover-content.read", Needs: gets, Verify: failoverRead},
@@ -147,7 +148,7 @@ func restartWithLists(e *harness.Env) {
 			attempts = append(attempts, reading(e, s.client, string(read.op)+" after the restart", shownList(*ephemeral(2)), command))
 		}
 	}
-	keepTrying(e, deliveryTime, attempts...)
+	keepReading(e, attempts...)
 	s.duringOutage(func() { readOnce(e, s.client, readAfterRestart, s.valueAt(1), s.read(untouched)) })
 }
 
@@ -222,14 +223,14 @@ func useFailoverFile(s *subject) {
 	}
 	expectCallback(e, watchedName, failoverWritten, s.valueAt(local))
 	s.client.Must(begin)
-	keepTrying(e, deliveryTime, reading(e, s.client, readOfFailover, s.valueAt(local), s.read(watchedName)))
+	keepReading(e, reading(e, s.client, readOfFailover, s.valueAt(local), s.read(watchedName)))
 	if s.kind == adapter.Config && s.canListen() {
 		e.AwaitPass(failoverDeliveryTime, isTold(failoverWritten, watchedName))
 	}
 
 	e.Sleep(time.Second) // clients see a change of the switch by the time of its file
 	s.client.Must(end)
-	keepTrying(e, deliveryTime, reading(e, s.client, readAfterFailover, s.valueAt(1), s.read(watchedName)))
+	keepReading(e, reading(e, s.client, readAfterFailover, s.valueAt(1), s.read(watchedName)))
 }
 
 // writesNothing judges a scenario whose application only reads. It never passes, so that the check beside it has the last word.

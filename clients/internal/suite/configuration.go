@@ -63,7 +63,7 @@ func configScenarios() []Scenario {
 	return []Scenario{
 		{
 			ID: "config.changes", Description: "Configurations with listeners are created, changed and deleted, some with awkward contents.",
-			Duration: 25 * time.Second, Needs: needs{adapter.Config}, Run: changeConfigurations,
+			Duration: 37 * time.Second, Needs: needs{adapter.Config}, Run: changeConfigurations,
 			Checks: []Check{
 				{ID: "config.content-intact.read", Needs: gets, Verify: returnsAtOnce(awkwardReads...)},
 				{ID: "config.content-intact.listener", Needs: listens, Verify: provided(hearsChange, isTold(firstChange, awkward...))},
@@ -147,7 +147,7 @@ func changeConfigurations(e *harness.Env) {
 
 	s.change(changeBack, 1, changesBack)
 	s.awaitCallbacks(changeBack, changesBack)
-	keepTrying(e, deliveryTime, reading(e, s.client, readOfUnwatched, s.valueAt(2), s.read(unwatched)))
+	keepReading(e, reading(e, s.client, readOfUnwatched, s.valueAt(2), s.read(unwatched)))
 	s.publishAwkward()
 
 	e.Sleep(time.Second)

@@ -81,7 +81,7 @@ func discoveryScenarios() []Scenario {
 		},
 		{
 			ID: "discovery.clusters", Description: "A service has listeners for two clusters and for all. Each cluster gets an instance.",
-			Duration: 5 * time.Second, Needs: needs{adapter.Naming, adapter.Clusters}, Run: changeClusters,
+			Duration: 17 * time.Second, Needs: needs{adapter.Naming, adapter.Clusters}, Run: changeClusters,
 			Checks: []Check{
 				{ID: "discovery.clusters.listeners", Needs: subscribes, Verify: allOf(getOnlyTheirCluster, isTold(firstChange, "east", "west"))},
 				{ID: "discovery.all-clusters.listener", Needs: subscribes, Verify: isTold(firstChange, allClusters)},
@@ -322,7 +322,7 @@ func changeClusters(e *harness.Env) {
 	s.putInstances(watchedService, east[1], west[1])
 	s.awaitCallbacks(firstChange, clusterListeners...)
 	read := adapter.Command{Op: readOp(e), Service: watchedService, Clusters: []string{"east"}}
-	keepTrying(e, deliveryTime, reading(e, s.client, readOfCluster, shownList(east...), read))
+	keepReading(e, reading(e, s.client, readOfCluster, shownList(east...), read))
 }
 
 func getOnlyTheirCluster(t *trace.Trace) trace.Result {

@@ -88,7 +88,14 @@ func findsHealthyServer(during string) func(adapter.Capability) Verify {
 			}
 			return writeAccepted(t, kind, t.After(create.At+create.Took, "the creation of the client"))
 		}
-		return allOf(isReady, everyCallSucceeds(ofKind(kind, callsInFault), "", during))
+		allSucceed := func(t *trace.Trace) trace.Result {
+			var namespace string
+			if create := t.Call("create " + string(kind)); create != nil {
+				namespace = namespaceOf(t, create)
+			}
+			return everyCallSucceeds(ofKind(kind, callsInFault), namespace, during)(t)
+		}
+		return allOf(isReady, allSucceed)
 	}
 }
 

@@ -246,7 +246,8 @@ func writeAccepted(t *trace.Trace, kind adapter.Capability, deadline trace.Deadl
 	if last == nil {
 		return worst()
 	}
-	accepted := trace.First(t.Wire, func(e *trace.Event) bool { return e.OK() && e.IsAbout(itemOfCommand(last.Command, "")) })
+	item := itemOfCommand(last.Command, namespaceOf(t, last))
+	accepted := trace.First(t.Wire, func(e *trace.Event) bool { return e.OK() && e.IsAbout(item) })
 	if !last.Succeeded() || accepted == nil {
 		return deadline.Missed("no " + writeOrRead(last) + " had succeeded").With(last)
 	}

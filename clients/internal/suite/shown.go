@@ -187,6 +187,37 @@ func keepTrying(e *harness.Env, limit time.Duration, attempts ...attempt) {
 	}
 }
 
+// holdingTime is how long a scenario repeats a read that is right. The timers with which clients renew their data are shorter.
+const holdingTime = 12 * time.Second
+
+// keepReading is keepTrying for reads. It goes on with those that have become right, so that valuesStay sees whether they remain so.
+func keepReading(e *harness.Env, reads ...attempt) {
+	keepTrying(e, deliveryTime, slices.Clone(reads)...)
+
+	reads = slices.DeleteFunc(reads, func(a attempt) bool {
+		return !e.Holds(func(t *trace.Trace) bool { return a.until(t).Passed() })
+	})
+	for end := e.Now() + holdingTime; len(reads) > 0 && e.Now() < end; {
+		e.Sleep(time.Second)
+		for _, a := range reads {
+			a.client.Call("repeated "+a.step, a.command)
+		}
+	}
+}
+
+// creationOf returns the call that has created the client of another call, with its settings.
+func creationOf(t *trace.Trace, call *trace.Call) *trace.Call {
+	return trace.First(t.Calls, func(c *trace.Call) bool { return c.Command.Client == call.Command.Client })
+}
+
+// namespaceOf returns the namespace of the client of a call, as items have it.
+func namespaceOf(t *trace.Trace, call *trace.Call) string {
+	if namespace := creationOf(t, call).Command.Namespace; namespace != api.DefaultNamespace {
+		return namespace
+	}
+	return ""
+}
+
 func callsOf(t *trace.Trace, step string) []*trace.Call {
 	return trace.Filter(t.Calls, func(c *trace.Call) bool { return c.Name == step })
 }

@@ -57,6 +57,7 @@ func Scenarios() []Scenario {
 		outageScenarios(),
 		faultScenarios(),
 		[]Scenario{hostNamesScenario()},
+		addressScenarios(),
 		redoScenarios(),
 		heartbeatScenarios(),
 		discoveryScenarios(),
@@ -67,9 +68,11 @@ func Scenarios() []Scenario {
 		authenticationScenarios(),
 		isolationScenarios(),
 		closingScenarios(),
+		exitScenarios(),
 		stateScenarios(),
 		unusualScenarios(),
 		argumentScenarios(),
+		[]Scenario{concurrencyScenario()},
 	)
 }
 
@@ -101,7 +104,8 @@ func Load() ([]Suite, error) {
 	for _, scenario := range Scenarios() {
 		own := suiteOf(scenario.ID)
 		own.Scenarios = append(own.Scenarios, scenario.ForEngine())
-		for _, check := range scenario.Checks {
+		listed := slices.DeleteFunc(scenario.Invariants(), func(c Check) bool { return !unused[c.ID].Applies })
+		for _, check := range slices.Concat(scenario.Checks, listed) {
 			rule, isListed := unused[check.ID]
 			if !isListed {
 				problems = append(problems, fmt.Errorf("scenario %s has the check %s, which the catalogue lacks", scenario.ID, check.ID))
@@ -161,7 +165,10 @@ func (s Scenario) ForEngine() engine.Scenario[harness.Lease] {
 			if isOlder(lease.Line, s.Since) {
 				lease.Line = s.Since
 			}
-			return harness.Run(ctx, lease, rec, s.Run)
+			return harness.Run(ctx, lease, rec, func(e *harness.Env) {
+				s.Run(e)
+				awaitAnswers(e)
+			})
 		},
 	}
 	if s.IsSlow {

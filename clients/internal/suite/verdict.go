@@ -22,6 +22,9 @@ func decide(verify Verify) func(gomega.Gomega, engine.History) {
 	return func(_ gomega.Gomega, h engine.History) {
 		t := trace.Of(h)
 		result := unlessStopped(t, judge(t, verify))
+		if seed := t.Mark(seedMark); seed != nil && result.Failed() {
+			result.Reason += "; the seed was " + seed.Value
+		}
 		if !result.Passed() {
 			h.AddEvidence(t.Explain(result).Evidence...)
 		}
@@ -39,7 +42,7 @@ func judge(t *trace.Trace, verify Verify) trace.Result {
 		return trace.Fail(reports.ClientCrashed, "%s", failed.Value).With(trace.Last(t.Faults), injected, trace.Last(t.Wire), failed)
 	}
 	if lacking := t.Mark(harness.Unsupported); lacking != nil {
-		return trace.Result{Verdict: reports.Unsupported, Code: "declared", Reason: lacking.Value}
+		return trace.Unsupported("%s", lacking.Value)
 	}
 	if failed := t.Mark(harness.SetUpFailed); failed != nil {
 		result := trace.Result{Verdict: reports.Inconclusive, Code: "set-up", Reason: "the set-up failed: " + failed.Value}

@@ -28,6 +28,7 @@ func (t *Trace) AfterFault(f *Fault) Deadline {
 
 var faultEnds = map[FaultKind]string{
 	Cut:          "the cut",
+	Flapping:     "the last fault",
 	Outage:       "the end of the outage",
 	Starting:     "the server had started",
 	Stop:         "its server stopped",

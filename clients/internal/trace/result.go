@@ -57,6 +57,11 @@ func NotApplicable(format string, args ...any) Result {
 	return Result{Verdict: reports.Inapplicable, Code: "setting", Reason: fmt.Sprintf(format, args...)}
 }
 
+// Unsupported says that the adapter has answered "unsupported" to what the requirement is about.
+func Unsupported(format string, args ...any) Result {
+	return Result{Verdict: reports.Unsupported, Code: "declared", Reason: fmt.Sprintf(format, args...)}
+}
+
 // After adds the time that a pass has measured.
 func (r Result) After(took time.Duration) Result {
 	r.Took = &took

@@ -43,6 +43,8 @@ type FaultKind string
 const (
 	// Cut closes all connections, and refuses new ones for a few seconds at most.
 	Cut FaultKind = "cut"
+	// Flapping is a series of cuts, some of which come while clients still set up their connections.
+	Flapping FaultKind = "flapping"
 	// Outage is a long Cut, after which the server has lost its instances, subscribers and listeners.
 	Outage FaultKind = "outage"
 	// Starting is a restart after which the server answers for a while that it is starting.

@@ -90,9 +90,9 @@ requirements:
   - id: client.cache.failover-list
     description: A client may answer with the failover file of a service while the switch for that is on.
     violation: Reads ignore the failover file of a service
-    expected: reads return the instances of the file {window} after the switch was turned on
+    expected: reads return the instances of the file {window} after the switch was turned on, and for as long as it is on
     window: (0s, 20s]
-    variants: [read]
+    variants: [read, stays]
     sources:
       - spec client-local-cache-redo §4
       - nacos 2.5.1 client/naming/NacosNamingService.java:334

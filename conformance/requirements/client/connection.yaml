@@ -260,6 +260,18 @@ requirements:
       - nacos 1.4.8 client/naming/beat/BeatReactor.java:203
       - nacos 2.5.1 common/remote/client/RpcClient.java:337
 
+  - id: client.connection.address-forms
+    description: A client that takes an address with a scheme, or a context path, must reach its server with them.
+    violation: The client does not reach a server whose address has a scheme or another context path
+    expected: >-
+      with an address that begins with `http://`, and with the context path `/registry`, a first write succeeds {window} after the creation
+      of the client, and then every call. With the context path, a client that can log in has an account
+    window: (0s, 30s]
+    variants: [scheme-naming, scheme-config, context-path-naming, context-path-config]
+    sources:
+      - nacos 2.5.1 common/remote/client/RpcClient.java:901
+      - nacos 2.5.1 client/auth/impl/process/HttpLoginProcessor.java:64
+
   - id: client.connection.skips-failing-server
     description: A client should use another server while one answers all requests with error 503.
     violation: Calls fail at a server that answers 503, although another server works

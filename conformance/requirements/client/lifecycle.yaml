@@ -62,6 +62,18 @@ requirements:
     sources:
       - spec client-local-cache-redo §9
 
+  - id: client.lifecycle.program-ends
+    description: A client should not keep its process alive when the program of the application has come to its end.
+    violation: The process does not end after its program
+    expected: >-
+      the process ends with the exit code 0 {window} after the program, which has closed its clients or, where the language permits
+      that, has left them open. That leaves time for a long poll to end
+    window: (0s, 40s]
+    variants: [closed, open]
+    sources:
+      - nacos 2.5.1 client/naming/NacosNamingService.java:562
+      - nacos 2.5.1 common/executor/NameThreadFactory.java:46
+
   - section: Waiting
     id: client.lifecycle.processor-time
     description: A client should use almost no processor time while it has nothing to do but wait.

@@ -6,6 +6,7 @@ import com.alibaba.nacos.api.exception.NacosException;
 import com.alibaba.nacos.api.naming.NamingService;
 import com.alibaba.nacos.common.utils.VersionUtils;
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStreamReader;
 import java.lang.reflect.Member;
 import java.nio.charset.StandardCharsets;
@@ -27,20 +28,26 @@ public final class Adapter {
     private Adapter() {
     }
 
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws IOException {
         System.setProperty("user.home", System.getenv("NACOS_TCK_HOME"));
         Protocol.send(Map.of("type", "hello", "protocol", 1),
                 Map.of("sdk", "nacos-client", "version", VersionUtils.version, "capabilities", capabilities()));
-        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines()
-                .map(line -> Protocol.JSON.fromJson(line, Command.class))
-                .forEach(command -> new Thread(() -> answer(command)).start());
+
+        BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        for (String line = input.readLine(); line != null; line = input.readLine()) {
+            Command command = Protocol.JSON.fromJson(line, Command.class);
+            new Thread(() -> answer(command)).start();
+            if (command.op().equals("exit")) {
+                return; // the JVM ends with its last thread that is no daemon
+            }
+        }
         Runtime.getRuntime().halt(0); // the shutdown hooks of the SDK would close the clients
     }
 
     private static List<String> capabilities() {
         List<String> all = new ArrayList<>(List.of("naming", "config", "persistent", "clusters", "select", "pick", "disk-cache",
                 "naming-failover", "config-failover", "snapshot", "address-server", "login", "throwing-listener", "cpu-time",
-                "kept-arguments"));
+                "kept-arguments", "address-forms", "exit"));
         all.addAll(VersionUtils.version.startsWith("1.") ? List.of("http", "udp") : List.of("grpc"));
         if (has(PropertyKeyConst.class.getFields(), "NAMING_PUSH_EMPTY_PROTECTION")) {
             all.add("empty-protection");
@@ -75,7 +82,7 @@ public final class Adapter {
 
     private static Map<String, ?> perform(Command c) throws Exception {
         return switch (c.op()) {
-            case "ping" -> Protocol.DONE;
+            case "ping", "exit" -> Protocol.DONE;
             case "cpuTime" -> Map.of("millis", ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis());
             case "create" -> create(c);
             default -> CLIENTS.get(c.client()).perform(c);
@@ -92,6 +99,7 @@ public final class Adapter {
             set(settings, "endpoint", hostAndPort[0]);
             set(settings, "endpointPort", hostAndPort[1]);
         }
+        set(settings, "contextPath", c.contextPath());
         set(settings, "namespace", c.namespace());
         set(settings, "username", c.username());
         set(settings, "password", c.password());

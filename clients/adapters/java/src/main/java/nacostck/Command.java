@@ -9,8 +9,8 @@ import java.util.Map;
 /** A line of standard input. Each operation has only the fields that it needs; the others are null. */
 record Command(
         int id, String op, String client,
-        String kind, List<String> servers, String addressServer, String namespace, String username, String password, String cacheDir,
-        Boolean emptyProtection, Boolean loadCacheAtStart,
+        String kind, List<String> servers, String addressServer, String contextPath, String namespace, String username, String password,
+        String cacheDir, Boolean emptyProtection, Boolean loadCacheAtStart,
         String group, String service, List<String> clusters, Host instance, List<Host> instances, Boolean subscribe, int count,
         String dataId, String content, String type, String casMd5,
         String arguments, String listener, String behaviour, Command call, String pattern) {
