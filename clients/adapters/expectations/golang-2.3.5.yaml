@@ -47,7 +47,11 @@ known:
     verdict: fail
     reason: >-
       `ListenConfig` drops the callback if the configuration has one already (`clients/config_client/config_client.go:325`).
-  - checks: [client.config.notification-during-listen.grpc, client.listeners.adding.config, client.concurrency.listeners-added-again.config]
+  - checks:
+      - client.config.notification-during-listen.grpc
+      - client.listeners.adding.config
+      - client.concurrency.data-current.config
+      - client.concurrency.listeners-added-again.config
     verdict: fail
     mayPass: true
     reason: >-
@@ -84,3 +88,9 @@ known:
     reason: >-
       The redo waits to queue a reconnection, while the reconnection waits to queue an event for the redo
       (`common/remote/rpc/rpc_client.go:410` and `:348`). This deadlock shows in most runs.
+  - checks: [client.concurrency.instances-restored.deregistered]
+    verdict: fail
+    mayPass: true
+    reason: >-
+      The redo works on a copy of the instances, and so registers an instance again that is deregistered meanwhile
+      (`clients/naming_client/naming_grpc/connection_event_listener.go:84`). This race shows in some runs only.

@@ -92,7 +92,7 @@ known:
     reason: >-
       Callbacks run before the answer to their push, so an exception in a callback skips the answer (`transport/grpc_client.py:158` and `:187`).
   - checks:
-      - client.concurrency.instances-restored.naming
+      - client.concurrency.instances-restored.registered
       - client.concurrency.data-current.naming
       - client.concurrency.data-current.config
       - client.concurrency.closes.config

@@ -195,8 +195,9 @@ var mutants = []mutant{
 
 	// Many clients at once.
 	{"concurrency.calls-recover.naming", overGRPC, defects{NeverReconnects: true}, "clients still failed"},
-	{"concurrency.instances-restored.naming", overGRPC, defects{DoesNotRegisterAgain: true}, "the server lacked the instance"},
-	{"concurrency.instances-restored.naming", overGRPC, defects{RedoesWithoutMetadata: true}, "with the metadata"},
+	{"concurrency.instances-restored.registered", overGRPC, defects{DoesNotRegisterAgain: true}, "the server lacked the instance"},
+	{"concurrency.instances-restored.registered", overGRPC, defects{RedoesWithoutMetadata: true}, "with the metadata"},
+	{"concurrency.instances-restored.deregistered", overHTTP, defects{RedoesWithdrawn: true}, "had deregistered"},
 	{"concurrency.data-current.naming", overGRPC, defects{DoesNotSubscribeAgain: true}, "still returned 192.0.2.1:8080"},
 	{"concurrency.data-current.config", overGRPC, defects{IgnoresNotification: true}, `had not got "owner: 0, version: 3"`},
 	{"concurrency.listeners-added-again.naming", overHTTP, defects{LosesListenerAddedAgain: true}, "after the change of round 1; the seed was 1"},

@@ -1,6 +1,7 @@
 package suite
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -28,7 +29,6 @@ const (
 	changeAfterwards = "change after the faults"
 	stayingAdded     = "listener that stays"
 	readAfterwards   = "read after the faults"
-	instancesDiff    = "difference of the instances"
 	closeOfAll       = "close of all clients"
 )
 
@@ -54,10 +54,16 @@ func concurrencyScenario() Scenario {
 		ID: "concurrency.flapping",
 		Description: "Many clients with random settings make calls concurrently while their connections flap. " +
 			"Then they remove and add listeners, and are closed at the same time.",
-		Duration: 55 * time.Second, Needs: needs{asksAny}, Run: callConcurrently,
+		Duration: 60 * time.Second, Needs: needs{asksAny}, Run: callConcurrently,
 		Checks: slices.Concat(
 			perKind("concurrency.calls-recover", callsRecover, toAsk),
-			[]Check{{ID: "concurrency.instances-restored.naming", Needs: registers, Verify: provided(callsRecover(adapter.Naming), instancesAreRight)}},
+			[]Check{
+				{ID: "concurrency.instances-restored.registered", Needs: registers, Verify: instancesAreRight(adapter.OpRegister)},
+				{
+					ID: "concurrency.instances-restored.deregistered", Needs: needs{adapter.CanRegister, adapter.CanDeregister},
+					Verify: instancesAreRight(adapter.OpDeregister),
+				},
+			},
 			perKind("concurrency.data-current", dataIsCurrent, toAsk, toReadOrListen),
 			perKind("concurrency.listeners-added-again", renewedListenersHear, toAsk, toListen, toUnlisten),
 			perKind("concurrency.closes", allClose, toAsk, toClose),
@@ -145,24 +151,41 @@ func (a *application) awaitState() {
 		return true
 	})
 
+	for _, c := range a.clients {
+		c.giveUpLastInstance()
+	}
+
 	// Nothing waits for a blocked client, which would make the others look late.
 	var hasCalled atomic.Bool
 	call := func() {
 		a.each(func(c *busyClient) { c.recoverUntil(end) })
 		hasCalled.Store(true)
 	}
-	a.Together(call, func() {
-		for isOver := false; !isOver; a.Sleep(time.Second) {
-			isLast := a.Now() > end
-			hasData := hasCalled.Load() && a.Holds(noneIsBehind)
-			hasInstances := a.noteInstances()
-			isOver = isLast || (hasData && hasInstances)
-		}
-	})
+	a.Together(call, func() { a.watchState(end, &hasCalled) })
 
 	current := a.passing(callsRecover).passing(caughtUp)
 	current.change(changeAfterwards, 3, watchedOf)
 	current.awaitListeners(recoveryTime, stayingAdded, changeAfterwards)
+}
+
+// watchState looks at the servers and the clients once a second, until they have agreed for a while or the time is over.
+func (a *application) watchState(end time.Duration, hasCalled *atomic.Bool) {
+	// By then a heartbeat or a redo would have brought back an instance.
+	const steadySamples = 7
+
+	for agreed := 0; ; a.Sleep(time.Second) {
+		isLast := a.Now() > end
+		hasData := hasCalled.Load() && a.Holds(noneIsBehind)
+		hasInstances := a.noteInstances()
+
+		agreed++
+		if !hasData || !hasInstances {
+			agreed = 0
+		}
+		if isLast || agreed == steadySamples {
+			return
+		}
+	}
 }
 
 func noneIsBehind(t *trace.Trace) bool {
@@ -171,16 +194,21 @@ func noneIsBehind(t *trace.Trace) bool {
 
 // noteInstances notes how the instances on the servers differ from the last calls of the clients, and reports whether they agree.
 func (a *application) noteInstances() bool {
-	var difference string
-	for _, c := range a.clients {
-		if difference == "" {
-			difference = c.differenceOnServer()
+	agree := true
+	for _, op := range []adapter.Op{adapter.OpRegister, adapter.OpDeregister} {
+		var difference string
+		for _, c := range a.clients {
+			difference = cmp.Or(difference, c.differenceOnServer(op))
 		}
-	}
-	a.Mark(instancesDiff, difference)
 
-	return difference == ""
+		a.Mark(differenceAfter(op), difference)
+		agree = agree && difference == ""
+	}
+	return agree
 }
+
+// differenceAfter names the marks about the instances whose last call had an operation.
+func differenceAfter(op adapter.Op) string { return "difference of the instances after " + string(op) }
 
 // awaitListeners waits until the listeners that the calls of a step have added have got a change.
 func (a *application) awaitListeners(limit time.Duration, added, change string) {
@@ -204,6 +232,7 @@ func (a *application) renewListeners() {
 
 	renewing := a.passing(dataIsCurrent)
 	renewing.clients = slices.DeleteFunc(slices.Clone(renewing.clients), func(c *busyClient) bool { return len(c.renewed) == 0 })
+	renewing.each(func(c *busyClient) { c.addListeners(c.renewed) })
 
 	end := a.Now() + longest
 	for round := 1; round <= a.size.rounds && a.Now() < end; round++ {

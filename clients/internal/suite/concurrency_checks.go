@@ -70,11 +70,18 @@ func callsRecover(kind adapter.Capability) Verify {
 	}
 }
 
-func instancesAreRight(t *trace.Trace) trace.Result {
-	marks := trace.Filter(t.Marks, func(m *trace.Mark) bool { return m.Name == instancesDiff })
+// instancesAreRight returns the check of the instances whose last call had an operation.
+func instancesAreRight(op adapter.Op) Verify {
+	return provided(callsRecover(adapter.Naming), func(t *trace.Trace) trace.Result {
+		return noDifferenceLasts(t, differenceAfter(op))
+	})
+}
+
+func noDifferenceLasts(t *trace.Trace, step string) trace.Result {
+	marks := trace.Filter(t.Marks, func(m *trace.Mark) bool { return m.Name == step })
 	last := trace.Last(marks)
 	if last == nil {
-		return notReached(instancesDiff)
+		return notReached(step)
 	}
 
 	deadline := afterFlapping(t)
@@ -90,7 +97,7 @@ func instancesAreRight(t *trace.Trace) trace.Result {
 		}
 		since = mark
 	}
-	return deadline.Met(since.At, "the servers had the instances of all clients").With(t.Faults[0], since)
+	return deadline.Met(since.At, "the servers agreed with the last calls of all clients").With(t.Faults[0], since)
 }
 
 // caughtUp returns the check that the reads and listeners of all clients have the change that was made during the faults.

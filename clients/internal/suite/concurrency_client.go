@@ -149,12 +149,19 @@ func (c *busyClient) setUp() {
 		c.Abort("the call %s %s", added.Command.Op, added.Problem())
 	}
 
-	for _, l := range c.renewed {
-		c.renew(l, "first listener")
+	c.addListeners(c.renewed[:min(1, len(c.renewed))]) // the other listeners would only slow down each reconnection
+}
+
+// addListeners adds those of some listeners that the client does not have yet.
+func (c *busyClient) addListeners(listeners []*renewedListener) {
+	for _, l := range listeners {
+		if l.listener == "" {
+			c.renew(l, "first listener")
+		}
 	}
 }
 
-// callUntil makes random calls in each thread. A thread has every n-th write and listener to itself.
+// callUntil makes random calls in each thread. No two threads use the same write or listener.
 func (c *busyClient) callUntil(end time.Duration) {
 	const longestPause = time.Second
 	step := ofKind(c.kind, callInFlapping)
@@ -169,8 +176,8 @@ func (c *busyClient) callUntil(end time.Duration) {
 				switch choice := random.IntN(3); {
 				case choice == 0 && own < len(c.writes):
 					c.writeAgain(c.writes[own], step)
-				case choice == 1 && own < len(c.renewed):
-					c.renew(c.renewed[own], callInFlapping)
+				case choice == 1 && number == 0 && len(c.renewed) > 0:
+					c.renew(c.renewed[0], callInFlapping)
 				default:
 					c.client.Call(step, c.read(c.watched))
 				}
@@ -224,6 +231,15 @@ func (c *busyClient) renewAll(step string) {
 	c.Together(steps...)
 }
 
+// giveUpLastInstance plans a deregistration for the time at which the client restores its instances.
+func (c *busyClient) giveUpLastInstance() {
+	w := trace.Last(c.writes)
+	if len(c.writes) > 1 && w.last.Op == adapter.OpRegister && c.Has(adapter.CanDeregister) {
+		w.last.Op = adapter.OpDeregister
+		w.isConfirmed = false
+	}
+}
+
 // recoverUntil repeats the writes that have failed, as an application would, makes a call that needs the server, and reads the last change.
 func (c *busyClient) recoverUntil(end time.Duration) {
 	step := ofKind(c.kind, callAfterwards)
@@ -252,16 +268,16 @@ func (c *busyClient) repeatUntil(end time.Duration, step string, command adapter
 	}
 }
 
-// differenceOnServer names the first service whose instances are not those of the last call, "" if there is none.
-func (c *busyClient) differenceOnServer() string {
+// differenceOnServer names the first instance whose last call had an operation, and on which the server disagrees, or returns "".
+func (c *busyClient) differenceOnServer(op adapter.Op) string {
 	for _, w := range c.writes {
-		if w.last.Instance == nil {
+		if w.last.Op != op {
 			continue
 		}
 
 		item := itemOfCommand(w.last, c.namespace)
 		hosts := c.server.Hosts(naming.ServiceKey{Namespace: cmp.Or(c.namespace, api.DefaultNamespace), Group: item.Group, Name: item.Name})
-		isWanted := w.last.Op == adapter.OpRegister
+		isWanted := op == adapter.OpRegister
 		switch {
 		case !isWanted && len(hosts) > 0:
 			return fmt.Sprintf("the server still had %s, which the client %s had deregistered,", item, c.client.Name())

@@ -21,7 +21,7 @@ requirements:
       {window} after the last fault, the server has each instance whose last call was a registration, and no other. The application
       repeats the calls that have failed
     window: (0s, 60s]
-    variants: [naming]
+    variants: [registered, deregistered]
     sources:
       - nacos 2.5.1 client/naming/remote/gprc/redo/NamingGrpcRedoService.java:58
 
