@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -48,7 +49,7 @@ func addBase(ctx context.Context, session *engine.Session[harness.Lease], o Opti
 		target = reports.Target{Name: fmt.Sprintf("%s (%s %s)", o.Base.Name, target.Name, target.Version)}
 	}
 
-	baseline := baselineOf(old.FinalResults())
+	baseline := baselineOf(old)
 	baseline.Run = reports.BaselineRun{
 		Target: target, Start: old.Header.Start, ToolVersion: old.Header.Tool.Version,
 		Expectations: o.Base.ExpectationsFile, WritesExpectations: o.WritesExpectations,
@@ -73,23 +74,51 @@ func testBase(ctx context.Context, o Options) (*reports.Log, error) {
 		return nil, errors.New("its first calls do not work: " + probe.Problem)
 	}
 
-	session.Confirm = func(log *reports.Log) { confirm(ctx, base, log) }
+	session.Confirm = func(log *reports.Log) { confirmBase(ctx, base, log) }
 	return engine.Run(ctx, session)
 }
 
+// confirmBase records each check twice more that the old build has not passed. One failure by chance must not excuse a new build that
+// always fails, so a pass replaces the first result.
+func confirmBase(ctx context.Context, o Options, log *reports.Log) {
+	c := newConfirmation(o, log)
+	isOpen := func(r reports.Result) bool {
+		return r.Verdict.IsFailure() || r.Verdict == reports.Inconclusive || r.Verdict == reports.Inapplicable
+	}
+
+	var ids []string
+	for _, r := range lists.Filter(log.Results, isOpen) {
+		ids = append(ids, r.Check)
+	}
+	again := c.recordTwice(ctx, ids, "to see whether the old build can pass them")
+
+	for _, first := range lists.Filter(log.Results, isOpen) {
+		candidates := lists.Filter(again[first.Check], func(r reports.Result) bool { return r.Verdict == reports.Pass })
+		if first.Verdict == reports.Inconclusive {
+			candidates = append(candidates, again[first.Check]...)
+		}
+		c.replaceByFirst(candidates)
+	}
+}
+
 // baselineOf keeps what the old build can excuse: its failures, and the checks that its library leaves undecided.
-func baselineOf(results []reports.Result) *reports.Baseline {
+func baselineOf(log *reports.Log) *reports.Baseline {
 	b := &reports.Baseline{Verdicts: map[string]reports.Verdict{}, Symptoms: map[string][]reports.Symptom{}}
-	for _, r := range results {
+
+	// A failure that a repetition has replaced excuses nothing by itself. But it shows that the old build can lose that data too.
+	for _, r := range slices.Concat(log.Results, log.FinalResults()) {
+		if r.Verdict.IsFailure() {
+			b.Symptoms[r.Check] = r.Observed()
+		}
+	}
+
+	for _, r := range log.FinalResults() {
 		// A machine that is too slow for both builds must not make a run pass.
 		wasTooSlow := r.Verdict == reports.Inconclusive && slices.Contains(trace.TimedCodes, r.Code)
 
 		switch {
 		case r.Verdict == reports.NotRun:
-		case r.Verdict.IsFailure():
-			b.Verdicts[r.Check] = r.Verdict
-			b.Symptoms[r.Check] = r.Observed()
-		case r.Verdict == reports.Pass, r.Verdict == reports.Inconclusive && !wasTooSlow:
+		case r.Verdict == reports.Pass, r.Verdict.IsFailure(), r.Verdict == reports.Inconclusive && !wasTooSlow:
 			b.Verdicts[r.Check] = r.Verdict
 		default: // with this verdict, each failure of the new build is new
 			b.Verdicts[r.Check] = reports.Inapplicable

@@ -92,7 +92,8 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	if err != nil {
 		return nil, err
 	}
-	if probe.Problem != "" { // the finding is the first calls, whatever the old build does
+	if probe.Problem != "" { // neither a file nor an old build excuses a library that does not work at all
+		session.Expectations = nil
 		return engine.Run(ctx, session)
 	}
 
@@ -130,6 +131,10 @@ func prepare(ctx context.Context, o Options) (session engine.Session[harness.Lea
 		probe = env.probe(ctx, plan.Record())
 	}
 	if probe.Problem != "" {
+		if o.Base != nil && len(o.Select) > 0 { // so a build that does not work at all fails each gate
+			o.Select = append(slices.Clip(o.Select), firstCalls)
+		}
+
 		plan, err = planFor(o.Options, probe)
 		if err != nil {
 			return session, probe, err
@@ -147,6 +152,9 @@ func prepare(ctx context.Context, o Options) (session engine.Session[harness.Lea
 	}
 	return session, probe, nil
 }
+
+// firstCalls is the requirement that fails if a run is stopped.
+const firstCalls = "client.connection.calls-arrive"
 
 // defaultLine serves the clients of 2.x and of 3.x.
 // Clients of 3.x call the default namespace of configurations "public", older ones "". Only servers of 3.x take both in listeners.
@@ -174,7 +182,7 @@ func statementsOn(probe suite.Probe) (statements []reports.Statement) {
 	if probe.Problem != "" {
 		statements = append(statements, reports.Statement{
 			Topic: TopicFirstCalls, Kind: reports.StatementSummary,
-			Text: "The run was stopped, because the first calls do not work. Make client.connection.calls-arrive pass first.",
+			Text: "The run was stopped, because the first calls do not work. Make " + firstCalls + " pass first.",
 		})
 	}
 

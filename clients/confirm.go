@@ -28,15 +28,17 @@ type confirmation struct {
 	outcome *reports.Confirmation
 }
 
+func newConfirmation(o Options, log *reports.Log) confirmation {
+	log.End.Confirmation = &reports.Confirmation{HasBase: o.Base != nil}
+	return confirmation{options: o, log: log, outcome: log.End.Confirmation}
+}
+
 // confirm repeats the results that would change the exit code, and may be due to chance. It starts nothing if there are none.
 func confirm(ctx context.Context, o Options, log *reports.Log) {
 	began := time.Now()
-	c := confirmation{options: o, log: log, outcome: &reports.Confirmation{HasBase: o.Base != nil}}
-	log.End.Confirmation = c.outcome
+	c := newConfirmation(o, log)
 
-	if o.Budget == 0 {
-		c.repeatDoubtful(ctx)
-	}
+	c.repeatDoubtful(ctx)
 	if o.Base != nil {
 		c.repeatSuspects(ctx)
 	}
@@ -46,26 +48,38 @@ func confirm(ctx context.Context, o Options, log *reports.Log) {
 // repeatDoubtful records the doubtful checks twice more, and replaces each result about which a recording says more.
 func (c confirmation) repeatDoubtful(ctx context.Context) {
 	doubtful := lists.Filter(reports.Assemble(c.log).Checks, c.isDoubtful)
-	if len(doubtful) == 0 {
-		return
-	}
 
 	var ids []string
 	for _, check := range doubtful {
 		ids = append(ids, check.ID)
 	}
+	again := c.recordTwice(ctx, ids, "because their results may be due to timing")
+
+	for _, earlier := range doubtful {
+		c.replace(earlier, again[earlier.ID])
+	}
+}
+
+// recordTwice returns the decided results by check. A budget leaves no time for them.
+func (c confirmation) recordTwice(ctx context.Context, ids []string, purpose string) map[string][]reports.Result {
+	if len(ids) == 0 || c.options.Budget > 0 {
+		return nil
+	}
 
 	round := suspect.WholeChecks(ids)
 	round.Times = 2
-	c.announce(round, "because their results may be due to timing")
+	c.announce(round, purpose)
 
 	recordings, err := repeat(ctx, c.options, round)
 	c.noteProblem("the tested build", err)
 
-	for _, earlier := range doubtful {
-		again := lists.Filter(slices.Concat(recordings...), func(r reports.Result) bool { return r.Check == earlier.ID })
-		c.replace(earlier, again)
+	decided := map[string][]reports.Result{}
+	for _, r := range slices.Concat(recordings...) {
+		if r.Verdict != reports.Inconclusive && r.Verdict != reports.NotRun {
+			decided[r.Check] = append(decided[r.Check], r)
+		}
 	}
+	return decided
 }
 
 func (c confirmation) isDoubtful(check reports.CheckResult) bool {
@@ -93,11 +107,19 @@ func (c confirmation) replace(earlier reports.CheckResult, again []reports.Resul
 		return r.Verdict.IsFailure() && slices.Contains(lossCodes, r.Code) && !isExpected(r)
 	}
 
-	decided := lists.Filter(again, func(r reports.Result) bool { return r.Verdict != reports.Inconclusive && r.Verdict != reports.NotRun })
-	candidates := slices.Concat(lists.Filter(decided, isNewLoss), lists.Filter(decided, isExpected))
+	candidates := slices.Concat(lists.Filter(again, isNewLoss), lists.Filter(again, isExpected))
 	if earlier.Verdict == reports.Inconclusive {
-		candidates = append(candidates, decided...)
+		candidates = append(candidates, again...)
 	}
+	c.replaceByFirst(candidates)
+
+	if len(candidates) > 0 && earlier.Verdict == reports.Fail {
+		c.outcome.Mistimed = append(c.outcome.Mistimed, earlier.ID+": "+earlier.Reason)
+	}
+}
+
+// replaceByFirst does nothing without candidates.
+func (c confirmation) replaceByFirst(candidates []reports.Result) {
 	if len(candidates) == 0 {
 		return
 	}
@@ -106,10 +128,6 @@ func (c confirmation) replace(earlier reports.CheckResult, again []reports.Resul
 	result.Evidence = nil // the log lacks the events of repetitions
 	result.Allowed = nil
 	c.outcome.Results = append(c.outcome.Results, result)
-
-	if earlier.Verdict == reports.Fail {
-		c.outcome.Mistimed = append(c.outcome.Mistimed, earlier.ID+": "+earlier.Reason)
-	}
 }
 
 // repeatSuspects runs rounds on both builds, until each entry that would fail the run is confirmed or has no suspects left.
@@ -137,7 +155,7 @@ func (c confirmation) repeatSuspects(ctx context.Context) {
 		recordings, err := repeat(ctx, c.options.onBase(), round)
 		c.noteProblem("the old build", err)
 
-		suspects.CountOnOld(round.Judge(c.log, recordings))
+		suspects.CountOnOld(c.judge(round, recordings))
 		c.outcome.Suspects = suspects.Decided()
 	}
 }
@@ -157,7 +175,18 @@ func (c confirmation) repeatOnBoth(ctx context.Context, round suspect.Round) (on
 
 	c.noteProblem("the tested build", newErr)
 	c.noteProblem("the old build", oldErr)
-	return round.Judge(c.log, ofNew), round.Judge(c.log, ofOld)
+	return c.judge(round, ofNew), c.judge(round, ofOld)
+}
+
+// judge counts a check that does not apply like a pass. So the old build can be the control for a capability that only the new build has.
+func (c confirmation) judge(round suspect.Round, recordings [][]reports.Result) []reports.CheckResult {
+	checks := round.Judge(c.log, recordings)
+	for i, check := range checks {
+		if check.Verdict == reports.Inapplicable || check.Verdict == reports.Unsupported {
+			checks[i].Verdict = reports.Pass
+		}
+	}
+	return checks
 }
 
 // repeat records a round on one build, and returns the results of each recording.

@@ -30,6 +30,7 @@ var (
 	crash         = defect{"client.auth.login-repeated.later", refclient.Adapter{Defects: refclient.Defects{CrashesAtFailedLogin: true}}}
 	needlessCall  = defect{"client.discovery.unchanged-list.grpc", refclient.Adapter{Defects: refclient.Defects{RepeatsUnchangedList: true}}}
 	lostBasis     = defect{"client.redo.after-any-reconnection.stream-end", refclient.Adapter{Defects: refclient.Defects{NeverReconnects: true}}}
+	deadBuild     = defect{lostChange.check, refclient.Adapter{HTTP: true, Defects: refclient.Defects{OmitsServiceName: true}}}
 	lostOperation = defect{"client.redo.batch.cut", refclient.Adapter{HTTP: true}}
 )
 
@@ -100,21 +101,25 @@ func TestOldBuildIsTheControl(t *testing.T) {
 		exit         int
 		text         string
 	}{
-		"equal builds":                    {lostChange, never, never, 0, "old build, ./old (refclient 1): no result has changed"},
-		"a defect of both":                {lostChange, always, always, 0, "no result has changed"},
-		"a repair":                        {lostChange, always, never, 0, "A check no longer fails"},
-		"a new defect":                    {needlessCall, never, always, 1, "Results: changed (1)"},
-		"a race of both":                  {lostChange, except(mainRun), always, 0, "varies in both builds (1)"},
-		"an accident that loses nothing":  {needlessCall, never, only(mainRun), 0, "not reproduced (1)"},
-		"a change that is lost once":      {lostChange, never, only(mainRun), 1, "not cleared (new build: 0 of 24, old build: 0 of 26)"},
-		"wrong data once":                 {wrongData, never, only(mainRun), 1, "not cleared"},
-		"one crash":                       {crash, never, only(mainRun), 1, "The client crashes or hangs"},
-		"a rare loss of both":             {lostChange, only(mainRun + 4), only(mainRun), 0, "varies in both builds (1)"},
-		"a loss of both in whole runs":    {lostChange, only(wholeRun), only(mainRun), 0, "varies in both builds (1)"},
-		"a check that no longer applies":  {lostBasis, never, always, 1, "Checks that have passed no longer apply"},
-		"a check that once did not apply": {lostBasis, never, only(mainRun), 0, "not reproduced (1)"},
-		"an operation that is gone":       {lostOperation, never, always, 1, "Checks that have passed no longer apply"},
-		"an operation that is new":        {lostOperation, always, never, 0, "no result has changed"},
+		"equal builds":                           {lostChange, never, never, 0, "old build, ./old (refclient 1): no result has changed"},
+		"a defect of both":                       {lostChange, always, always, 0, "no result has changed"},
+		"a repair":                               {lostChange, always, never, 0, "A check no longer fails"},
+		"a new defect":                           {needlessCall, never, always, 1, "Results: changed (1)"},
+		"a race of both":                         {lostChange, except(mainRun), always, 0, "varies in both builds (1)"},
+		"an accident that loses nothing":         {needlessCall, never, only(mainRun), 0, "not reproduced (1)"},
+		"a change that is lost once":             {lostChange, never, only(mainRun), 1, "not cleared (new build: 0 of 24, old build: 0 of 26)"},
+		"wrong data once":                        {wrongData, never, only(mainRun), 1, "not cleared"},
+		"one crash":                              {crash, never, only(mainRun), 1, "The client crashes or hangs"},
+		"a steady loss that was rare":            {lostChange, only(mainRun), always, 1, "Results: changed (1)"},
+		"a loss in both main runs":               {lostChange, only(mainRun), only(mainRun), 0, "not reproduced (1)"},
+		"a check that once did not apply before": {lostBasis, only(mainRun), always, 1, "Checks that have passed no longer apply"},
+		"a build that does not work":             {deadBuild, never, always, 1, "the first calls do not work"},
+		"a rare loss of both":                    {lostChange, only(mainRun + 4), only(mainRun), 0, "varies in both builds (1)"},
+		"a loss of both in whole runs":           {lostChange, only(wholeRun), only(mainRun), 0, "varies in both builds (1)"},
+		"a check that no longer applies":         {lostBasis, never, always, 1, "Checks that have passed no longer apply"},
+		"a check that once did not apply":        {lostBasis, never, only(mainRun), 0, "not reproduced (1)"},
+		"an operation that is gone":              {lostOperation, never, always, 1, "Checks that have passed no longer apply"},
+		"an operation that is new":               {lostOperation, always, never, 0, "no result has changed"},
 	}
 
 	for name, c := range cases {
@@ -126,10 +131,34 @@ func TestOldBuildIsTheControl(t *testing.T) {
 	}
 }
 
+func TestDefectInANewCapabilityFails(t *testing.T) {
+	t.Parallel()
+	batch := defect{lostOperation.check, refclient.Adapter{Defects: refclient.Defects{DoesNotRedoBatch: true}}}
+	o := clients.Options{Adapter: batch.build(always), Base: &clients.Base{Adapter: lostOperation.build(always)}}
+	expectRun(t, batch.check, o, 1, "Results: changed (1)")
+}
+
+func TestAcceptedRareFailureMayPass(t *testing.T) {
+	t.Parallel()
+	o := clients.Options{Adapter: lostChange.build(only(mainRun)), Base: &clients.Base{Adapter: lostChange.build(never)}}
+	rare := expectRun(t, lostChange.check, o, 1, "not cleared")
+
+	o.Expectations = written(t, rare, nil).Reports()
+	expectRun(t, lostChange.check, o, 0, "no result has changed")
+}
+
+func TestNoFileExcusesALibraryThatDoesNotWork(t *testing.T) {
+	t.Parallel()
+	o := clients.Options{Adapter: deadBuild.build(always)}
+	stopped := expectRun(t, "client.connection", o, 1, "the first calls do not work")
+
+	o.Expectations = written(t, stopped, nil).Reports()
+	expectRun(t, "client.connection", o, 1, "the first calls do not work")
+}
+
 func TestBrokenOldBuildExcusesNothing(t *testing.T) {
 	t.Parallel()
-	broken := defect{client: refclient.Adapter{HTTP: true, Defects: refclient.Defects{OmitsServiceName: true}}}
-	o := clients.Options{Adapter: lostChange.build(always), Base: &clients.Base{Adapter: broken.build(always)}}
+	o := clients.Options{Adapter: lostChange.build(always), Base: &clients.Base{Adapter: deadBuild.build(always)}}
 
 	_, err := runCheck(t, lostChange.check, o)
 	if _, isOfBase := errors.AsType[clients.BaseError](err); !isOfBase || !strings.Contains(err.Error(), "first calls") {

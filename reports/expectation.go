@@ -47,7 +47,7 @@ func Apply(expectations []Expectation, checks []CheckResult) (unmatched []string
 	}
 	unmatched = []string{}
 	for _, e := range expectations {
-		if !slices.ContainsFunc(checks, func(c CheckResult) bool { return e.Covers(c.ID) }) {
+		if e.Verdict != Pass && !slices.ContainsFunc(checks, func(c CheckResult) bool { return e.Covers(c.ID) }) {
 			unmatched = append(unmatched, e.Check)
 		}
 	}

@@ -190,7 +190,7 @@ func (c Confirmation) statements() (all []Statement) {
 		all = append(all, Statement{Topic: "not-repeated", Kind: StatementWarning, Text: "A repetition could not be made: " + c.Problem})
 	}
 	if len(c.Mistimed) > 0 {
-		text := fmt.Sprintf("At first the run had %s only about time. A repetition had another result, which counts.", number(len(c.Mistimed), "new failure"))
+		text := fmt.Sprintf("At first the run had %s that may be due to timing. A repetition had another result, which counts.", number(len(c.Mistimed), "new failure"))
 		all = append(all, Statement{Topic: "mistimed", Kind: StatementWarning, Text: text, Details: c.Mistimed})
 	}
 	if len(c.Suspects) == 0 {

@@ -69,6 +69,9 @@ func ofFailure(c reports.CheckResult, baseline *reports.Baseline) *suspect {
 		kind:    newFailure, isOpenAccess: c.ShowsOpenAccess(), symptoms: [][]reports.Symptom{c.Observed()},
 		races: racesIn(c, baseline),
 	}
+	for _, symptom := range baseline.Symptoms[c.ID] {
+		s.oldCodes = append(s.oldCodes, symptom.Code)
+	}
 	if len(s.races) > 0 {
 		s.kind = failedRaces
 	}

@@ -6,11 +6,13 @@ import (
 	"strings"
 	"time"
 
+	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -66,4 +68,24 @@ func (f *SelectionFlags) Options() (engine.Options, error) {
 		return o, exit.Usage("--budget: expected a time such as 60s, found %s", f.Budget)
 	}
 	return o, nil
+}
+
+// GivenFlags returns the words of a shell that repeat some flags, if the user has set them.
+func GivenFlags(c *cobra.Command, names ...string) (words []string) {
+	for _, name := range names {
+		flag := c.Flag(name)
+		value := flag.Value.String()
+		if list, isList := flag.Value.(pflag.SliceValue); isList {
+			value = strings.Join(list.GetSlice(), ",")
+		}
+
+		switch {
+		case !flag.Changed:
+		case flag.Value.Type() != "bool":
+			words = append(words, "--"+name, plaintext.ShellWord(value))
+		case value == "true":
+			words = append(words, "--"+name)
+		}
+	}
+	return words
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -121,7 +122,7 @@ func (f *clientFlags) run(c *cobra.Command) error {
 		return exit.With(reports.ExitUsage, err)
 	}
 	return runAndReport(c, &f.ResultFlags, checks, func(out results) (*reports.Log, error) {
-		o.Header = newHeader(f.command())
+		o.Header = newHeader(f.command(c))
 		o.Expectations = out.expectations
 		if o.Base != nil { // the old build says what to expect of a check that the file does not know
 			o.Expectations = out.known.Reports()
@@ -184,18 +185,18 @@ func (p baseProgress) RunStarted(plan reports.Plan) {
 }
 
 // command returns the command line that repeats the run when a selection is added to it.
-func (f *clientFlags) command() string {
-	command := "nacos-tck client"
+func (f *clientFlags) command(c *cobra.Command) string {
+	words := []string{"nacos-tck client"}
 	if f.adapter != "" {
-		command += " --adapter " + plaintext.ShellWord(redact.Command(f.adapter))
+		words = append(words, "--adapter", plaintext.ShellWord(redact.Command(f.adapter)))
 	}
-	if f.base != "" {
-		command += " --base " + plaintext.ShellWord(redact.Command(f.base))
+	words = append(words, cli.GivenFlags(c, "line")...)
+
+	if f.base != "" { // the commands of a list of changes add only --select and --write-expectations
+		words = append(words, "--base", plaintext.ShellWord(redact.Command(f.base)))
+		words = append(words, cli.GivenFlags(c, "all", "expectations")...)
 	}
-	if f.line != "" {
-		command += " --line " + f.line
-	}
-	return command
+	return strings.Join(words, " ")
 }
 
 // newHeader returns the first record of the log of a run that begins now.
@@ -237,21 +238,36 @@ func runAndReport(c *cobra.Command, f *cli.ResultFlags, checks []engine.Check, r
 	}
 	log, err := record(out)
 	if err := errors.Join(err, closeLog()); err != nil {
+		removeEmptyLog(f.Out)
 		return exit.Defect(err)
 	}
+
 	run := clients.Assemble(log)
+	steps := f.NextSteps(run)
+	if wasStopped(run) { // its file would excuse a library that does not work at all
+		steps = nil
+		if f.WritesExpectations() {
+			steps = []string{"No expectations were written, because the first calls do not work."}
+		}
+		f = &cli.ResultFlags{Out: f.Out}
+		steps = append(steps, f.WrittenFiles(run)...)
+	}
 	if err := errors.Join(f.Save(run, known), cli.PrintRun(c, run)); err != nil {
 		return exit.Defect(err)
 	}
 
-	steps := f.NextSteps(run)
-	if wasStopped(run) {
-		steps = f.WrittenFiles(run)
-	}
 	for _, step := range steps {
 		fmt.Fprintln(c.ErrOrStderr(), step)
 	}
 	return exit.With(run.Exit, nil)
+}
+
+// removeEmptyLog lets the corrected command use the same directory, which must not have an earlier run.
+func removeEmptyLog(dir string) {
+	file := filepath.Join(dir, reports.LogFile)
+	if info, err := os.Stat(file); dir != "" && err == nil && info.Size() == 0 {
+		_ = os.Remove(file) // the error of the run matters more
+	}
 }
 
 // wasStopped reports whether a run has ended at the first calls. A list of its failures would be of no use.

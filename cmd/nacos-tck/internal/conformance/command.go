@@ -220,21 +220,8 @@ func (f *conformanceFlags) command(c *cobra.Command) string {
 		words = append(words, "--baseline", plaintext.ShellWord(f.madeBaseline))
 	}
 
-	for _, name := range []string{"console", "one-way", "level", "tier", "label", "all", "destructive", "defects", "budget", "baseline", "expectations", "operations"} {
-		flag := c.Flag(name)
-		value := flag.Value.String()
-		if list, isList := flag.Value.(pflag.SliceValue); isList {
-			value = strings.Join(list.GetSlice(), ",")
-		}
-
-		switch {
-		case !flag.Changed:
-		case flag.Value.Type() != "bool":
-			words = append(words, "--"+name, plaintext.ShellWord(value))
-		case value == "true":
-			words = append(words, "--"+name)
-		}
-	}
+	given := cli.GivenFlags(c, "console", "one-way", "level", "tier", "label", "all", "destructive", "defects", "budget", "baseline", "expectations", "operations")
+	words = append(words, given...)
 	return strings.Join(words, " ")
 }
 
