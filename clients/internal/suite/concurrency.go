@@ -93,6 +93,7 @@ func callConcurrently(e *harness.Env) {
 	a.callWhileFlapping()
 	a.awaitState()
 	a.renewListeners()
+	awaitAnswers(e)
 
 	a.Mark(closeOfAll)
 	a.passing(callsRecover).each(func(c *busyClient) { c.client.Call(ofKind(c.kind, closeOfAll), adapter.Command{Op: adapter.OpClose}) })

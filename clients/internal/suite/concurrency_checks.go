@@ -180,6 +180,11 @@ func renewedListenersHear(kind adapter.Capability) Verify {
 	return provided(dataIsCurrent(kind), func(t *trace.Trace) trace.Result {
 		var results []trace.Result
 		for round := 1; t.Mark(ofKind(kind, changeOfRound(round))) != nil; round++ {
+			removals := callsOf(t, ofKind(kind, removalBefore(addedInRound(round))))
+			if failed := trace.First(removals, func(c *trace.Call) bool { return !c.Succeeded() }); failed != nil {
+				results = append(results, failedAmongMany(t, failed))
+			}
+
 			results = append(results, allHear(kind, addedInRound(round), changeOfRound(round))(t))
 		}
 		return worst(results...)

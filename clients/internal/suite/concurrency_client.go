@@ -205,7 +205,7 @@ func (c *busyClient) renew(l *renewedListener, step string) {
 	if l.listener != "" {
 		removal := c.command(adapter.OpUnsubscribe, adapter.OpUnlisten, l.name)
 		removal.Listener = l.listener
-		c.client.Call(ofKind(c.kind, "removal of a listener"), removal)
+		c.client.Call(ofKind(c.kind, removalBefore(step)), removal)
 		c.Sleep(time.Duration(l.random.Int64N(int64(longestPause))))
 	}
 
@@ -215,6 +215,8 @@ func (c *busyClient) renew(l *renewedListener, step string) {
 	addition.Listener = l.listener
 	c.client.Call(ofKind(c.kind, step), addition)
 }
+
+func removalBefore(step string) string { return "removal before the " + step }
 
 // renewAll limits its threads. More calls would queue in the adapter, and an addition would then come long after its removal.
 func (c *busyClient) renewAll(step string) {
@@ -244,7 +246,7 @@ func (c *busyClient) giveUpLastInstance() {
 func (c *busyClient) recoverUntil(end time.Duration) {
 	step := ofKind(c.kind, callAfterwards)
 	for _, w := range c.writes {
-		if !w.isConfirmed && !c.repeatUntil(end, step, w.last, (*trace.Call).Succeeded) {
+		if !w.isConfirmed && !c.confirm(w, end, step) {
 			return
 		}
 	}
@@ -255,6 +257,25 @@ func (c *busyClient) recoverUntil(end time.Duration) {
 	if read := c.read(c.watched); c.client.Can(read) {
 		c.repeatUntil(end, ofKind(c.kind, readAfterwards), read, func(call *trace.Call) bool { return shown(call.Answer) == c.valueAt(2) })
 	}
+}
+
+// confirm repeats a write until it succeeds. A library may refuse to deregister an instance whose registration has failed.
+// So an instance is registered again after a failed deregistration.
+func (c *busyClient) confirm(w *repeatedWrite, end time.Duration, step string) bool {
+	if w.last.Op == adapter.OpDeregister {
+		first := c.client.Call(step, w.last)
+		if first.Succeeded() {
+			return true
+		}
+
+		registration := w.last
+		registration.Op = adapter.OpRegister
+		isRegistered := c.repeatUntil(end, step, registration, (*trace.Call).Succeeded)
+		if !isRegistered {
+			return false
+		}
+	}
+	return c.repeatUntil(end, step, w.last, (*trace.Call).Succeeded)
 }
 
 // repeatUntil makes a call once a second until it is right, and reports whether it was. The last call begins when the time is over.

@@ -45,6 +45,7 @@ func exitWithoutClose(e *harness.Env) {
 		e.AwaitPass(deliveryTime, hearsBoth(firstChange))
 	}
 	e.Sleep(settlingTime)
+	awaitAnswers(e)
 
 	e.Mark(endOfProgram)
 	e.Process().Exit(endOfProgram, adapter.Command{ClientsOpen: true}, exitTime)

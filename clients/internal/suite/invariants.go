@@ -30,7 +30,7 @@ func (s Scenario) Invariants() []Check {
 // pushTime is the limit for the answer to a push at any moment, also while the client starts.
 const pushTime = 2 * answerTime
 
-// awaitAnswers ends each scenario, so that its last pushes count too.
+// awaitAnswers makes the last pushes count too. It ends each scenario, and comes before a close or an exit that follows a push closely.
 func awaitAnswers(e *harness.Env) {
 	e.Await(pushTime, func(t *trace.Trace) bool {
 		return !slices.ContainsFunc(pushesIn(t), func(p observedPush) bool { return !p.Answered && p.until == t.End })
@@ -80,12 +80,15 @@ func undisturbedUntil(t *trace.Trace, c *trace.Connection) time.Duration {
 func answersPushes(t *trace.Trace) trace.Result {
 	var answered int
 	for _, push := range pushesIn(t) {
+		// A fault can hold up an answer that was sent in time.
+		hadTime := push.At+t.Limit <= push.until
+
+		result := acknowledged(t, push.Event, push.until)
+		if result.Failed() && (hadTime || !push.OK()) {
+			return result
+		}
 		if push.OK() {
 			answered++
-			continue
-		}
-		if result := acknowledged(t, push.Event, push.until); result.Failed() {
-			return result
 		}
 	}
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
@@ -120,6 +121,9 @@ func observersIn(t *trace.Trace) (all []*observer) {
 		case c.Succeeded() && (op == adapter.OpGet || op == adapter.OpInstances || op == adapter.OpSelect):
 			o := observerFor(nameOfRead(c.Command), c.Command)
 			o.observations = append(o.observations, observation{c.At, c.At + c.Took, shown(c.Answer), c})
+		case strings.HasPrefix(c.Name, repeatedStep): // the same read has just worked, and nothing disturbs it
+			o := observerFor(nameOfRead(c.Command), c.Command)
+			o.observations = append(o.observations, observation{c.At, c.At + c.Took, "no value (the call " + c.Problem() + ")", c})
 		}
 	}
 

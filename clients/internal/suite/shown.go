@@ -190,6 +190,9 @@ func keepTrying(e *harness.Env, limit time.Duration, attempts ...attempt) {
 // holdingTime is how long a scenario repeats a read that is right. The timers with which clients renew their data are shorter.
 const holdingTime = 12 * time.Second
 
+// repeatedStep begins the steps of those reads.
+const repeatedStep = "repeated "
+
 // keepReading is keepTrying for reads. It goes on with those that have become right, so that valuesStay sees whether they remain so.
 func keepReading(e *harness.Env, reads ...attempt) {
 	keepTrying(e, deliveryTime, slices.Clone(reads)...)
@@ -200,7 +203,7 @@ func keepReading(e *harness.Env, reads ...attempt) {
 	for end := e.Now() + holdingTime; len(reads) > 0 && e.Now() < end; {
 		e.Sleep(time.Second)
 		for _, a := range reads {
-			a.client.Call("repeated "+a.step, a.command)
+			a.client.Call(repeatedStep+a.step, a.command)
 		}
 	}
 }
