@@ -1,7 +1,7 @@
 package conformance
 
 import (
-	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 )
 

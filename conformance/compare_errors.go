@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
+	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 	"github.com/nacos-tck/nacos-tck/internal/gate/suspect"
 	"github.com/nacos-tck/nacos-tck/reports"
 )

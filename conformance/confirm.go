@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
+	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 	"github.com/nacos-tck/nacos-tck/internal/gate/suspect"
 	"github.com/nacos-tck/nacos-tck/reports"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )

@@ -44,7 +44,7 @@ VIRTUAL := ./bench ./chaos ./clients/internal/selftest ./conformance/selftest ./
 SEQUENTIAL := ./bench/audit ./bench/compare ./bench/history ./bench/internal/threshold ./bench/merge ./bench/plan ./bench/report \
 	./bench/result ./bench/scenario ./chaos/history ./chaos/invariant ./chaos/scenario ./chaos/timeline ./clients/adapters/results \
 	./cmd/nacos-tck/internal/bench/benchdiff ./conformance/internal/explore/view ./conformance/match ./conformance/requirements ./docs \
-	./conformance/internal/sweep/judge ./conformance/internal/sweep/testcase ./internal/gate/... \
+	./conformance/internal/sweep/judge ./internal/description/testcase ./internal/gate/... \
 	./doctor/internal/app/... ./doctor/internal/libraries ./doctor/internal/model ./internal/checkid ./internal/members/javahash \
 	./internal/launch/archive ./internal/mutants ./internal/redact ./internal/release ./internal/spring ./internal/plaintext/suggest \
 	./internal/test/architecture ./internal/upgrade/plan ./internal/upgrade/runbook ./internal/yamlfile ./refserver/behaviour/... \

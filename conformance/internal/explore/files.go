@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/sequence"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/view"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/description"
+	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/golden"
 )

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/distribution"
 )

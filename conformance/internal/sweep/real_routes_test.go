@@ -7,9 +7,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/routes"
+	"github.com/nacos-tck/nacos-tck/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/gate/routes"
 	"github.com/nacos-tck/nacos-tck/internal/launch/dist"
 )
 

@@ -11,9 +11,10 @@ import (
 	"github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
+	"github.com/nacos-tck/nacos-tck/internal/description"
+	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -30,7 +31,7 @@ func (s *Sweep) settingScenarios() (all []engine.Scenario[*fixtures.Target]) {
 	for _, server := range testcase.FurtherServers(s.options.Subject.Release, s.options.HasLogin) {
 		server.HasOtherPaths = s.hasOtherPaths()
 		all = append(all, engine.Scenario[*fixtures.Target]{
-			ID: server.ScenarioID(), Class: engine.Shared, Need: engine.NeedsCPU, Server: server.Spec(),
+			ID: server.ScenarioID(), Class: engine.Shared, Need: engine.NeedsCPU, Server: send.SpecOf(server),
 			Duration: time.Minute, Waiting: s.timeLimit(),
 			Cases:       func() int { return s.countAttemptsOn(server) },
 			Description: fmt.Sprintf("A further server runs with other %s, and gets the cases that show their effects.", server.Name),

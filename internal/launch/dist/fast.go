@@ -13,8 +13,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/atomicfile/journal"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
-	"github.com/nacos-tck/nacos-tck/internal/journal"
 	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 )

@@ -17,7 +17,7 @@ import (
 
 	driver "github.com/go-sql-driver/mysql"
 
-	"github.com/nacos-tck/nacos-tck/internal/journal"
+	"github.com/nacos-tck/nacos-tck/internal/atomicfile/journal"
 	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/wire"

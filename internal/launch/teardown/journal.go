@@ -9,7 +9,7 @@ import (
 	"fmt"
 	"maps"
 
-	"github.com/nacos-tck/nacos-tck/internal/journal"
+	"github.com/nacos-tck/nacos-tck/internal/atomicfile/journal"
 )
 
 // Journal has the steps that a run has yet to take. Its methods are safe for concurrent use.

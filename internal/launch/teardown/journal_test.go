@@ -6,7 +6,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/internal/journal"
+	"github.com/nacos-tck/nacos-tck/internal/atomicfile/journal"
 )
 
 func setUp(t *testing.T) *WithT {

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/journal"
+	"github.com/nacos-tck/nacos-tck/internal/atomicfile/journal"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 

@@ -49,8 +49,8 @@ var rules = slices.Concat(
 		},
 		{says: "the engine knows nothing about Nacos", from: []string{"conformance/engine"}, never: []string{"fixtures", "internal/fixtures", "wire"}},
 		{
-			says:  "the sweep makes and judges its cases without the code that sends them",
-			from:  below("conformance/internal/sweep", "judge", "testcase", "view"),
+			says:  "the sweep judges its cases without the code that sends them",
+			from:  []string{"conformance/internal/sweep/judge"},
 			never: below("conformance", "client", "internal/sweep/aging", "internal/sweep/send"),
 		},
 		{says: "domains know no transport", from: domains, never: transports},

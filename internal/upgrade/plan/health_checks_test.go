@@ -31,7 +31,7 @@ func TestRoutesAreCurrent(t *testing.T) {
 	}
 
 	var table []byte
-	for _, row := range rows("conformance/internal/description/operations/http-routes.txt") {
+	for _, row := range rows("internal/description/operations/http-routes.txt") {
 		if row[0] == "GET" && strings.HasPrefix(row[1], "/v") {
 			table = fmt.Appendln(table, row[1], cmp.Or(switches[row[1]], "-"), strings.Join(row[2:], " "))
 		}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/internal/description"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
 )
 
 // View is what clients depend on in one answer.

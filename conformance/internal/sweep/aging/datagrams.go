@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire"
 )

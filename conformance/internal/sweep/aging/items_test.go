@@ -6,7 +6,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 )
 
 func TestAnEarlierBaselineKeepsItsSetUp(t *testing.T) {

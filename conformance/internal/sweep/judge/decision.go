@@ -3,8 +3,8 @@ package judge
 import (
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
+	"github.com/nacos-tck/nacos-tck/internal/description/view"
+	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 )
 
 // AttemptResult has the facts of an attempt that a decision needs.

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
+	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
 )
 
 // attemptsOf returns an attempt for each letter: the answer of the baseline, a new value, another order, an error, a timeout, or

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
+	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/description/view"
 	"github.com/nacos-tck/nacos-tck/internal/gate"
+	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

@@ -3,9 +3,9 @@ package judge
 import (
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
+	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/description/view"
+	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
 )
 
 func TestARestartMayChangeOnlyTheHealthOfAStoredInstance(t *testing.T) {

@@ -3,7 +3,7 @@ package judge
 import (
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 

@@ -3,7 +3,7 @@ package judge
 import (
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 )
 
 func TestAnErrorIsATimeoutOnlyIfAllItsRequestsAre(t *testing.T) {

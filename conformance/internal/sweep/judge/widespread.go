@@ -4,9 +4,9 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
 	"github.com/nacos-tck/nacos-tck/internal/gate"
+	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 )
 
 // widespread finds the changes that many routes share, while the run is under way.

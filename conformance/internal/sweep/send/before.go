@@ -4,10 +4,10 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
+	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/description/view"
+	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
+	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
 )
 
 // earlierRead is the result of a read before a write. It has no random names, so other cases can use it.

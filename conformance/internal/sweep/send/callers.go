@@ -5,9 +5,9 @@ import (
 	"fmt"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/description"
+	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
+	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/description/view"
 )
 
 // raceChances is how many attempts one repetition of a race can have.

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/description"
+	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/session"

@@ -9,12 +9,12 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/testcase"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/view"
+	"github.com/nacos-tck/nacos-tck/internal/description"
+	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/description/view"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 )
 
@@ -36,7 +36,7 @@ func (r *Run) RecordSettings(ctx context.Context, server *testcase.FurtherServer
 		writes = slices.Concat(writes, description.LoadSettings().Lists.Data)
 	}
 
-	spec := server.Spec()
+	spec := SpecOf(server)
 	setup := fmt.Sprint(spec.Properties, spec.Files, writes)
 	script := settingsInScript(spec)
 	for _, c := range slices.Concat(onNewServer, withData, cases) {
@@ -131,4 +131,10 @@ func (r *Run) writeFirst(ctx context.Context, steps []testcase.Step) (commands [
 
 	poll.Sleep(ctx, lateEffect) // the marker of visibility would be an entry of the lists
 	return commands, ""
+}
+
+// SpecOf returns a further server for the scheduler.
+func SpecOf(server *testcase.FurtherServer) *engine.Server {
+	properties, files := server.Setup()
+	return &engine.Server{Name: server.Name, Properties: properties, Files: files}
 }
