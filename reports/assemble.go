@@ -24,7 +24,11 @@ func Assemble(log *Log) *Run {
 	}
 	run.Unmatched = Apply(log.Expectations, run.Checks)
 	confirmation := confirmationOf(log)
-	run.Statements = append(run.Statements, confirmation.statements()...)
+	if h.Kind == ChaosRun { // it repeats nothing on the new build, so package chaos has its own statements
+		run.clearByBase(confirmation, log.Expectations)
+	} else {
+		run.Statements = append(run.Statements, confirmation.statements()...)
+	}
 	if h.Baseline != nil {
 		run.addErrors(log.End)
 		run.compareWith(h.Baseline, log.Expectations, confirmation)

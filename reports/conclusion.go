@@ -61,7 +61,9 @@ func (r *Run) expectedFailures() (parts []string) {
 	if known > 0 {
 		parts = append(parts, number(known, "known failure"))
 	}
-	if cleared > 0 {
+	if cleared > 0 && r.Kind == ChaosRun {
+		parts = append(parts, fmt.Sprintf("%d cleared by the old build", cleared))
+	} else if cleared > 0 {
 		parts = append(parts, fmt.Sprintf("%d cleared by repetition", cleared))
 	}
 	if accepted > 0 {

@@ -37,6 +37,8 @@ type reportPage struct {
 	Counts, LeftOut, AreaName string
 	Doubts, KnownDefects      []string
 	Summaries, Warnings       []Statement
+	// LeadsWithVerdict is true if the summaries follow the verdict.
+	LeadsWithVerdict bool
 	// ClientTable is nil unless the run has tested official clients.
 	ClientTable *clientTable
 	// Cover is nil unless the run is an upgrade.
@@ -51,7 +53,7 @@ type reportPage struct {
 	Tallies  []tally
 	Total    tally
 	// Overviews are the timelines that have one, those with a violation first.
-	Overviews []TimelineResult
+	Overviews []shownOverview
 	Areas     []section
 	Occurring []Verdict
 	Facts     []fact
@@ -78,6 +80,7 @@ func WriteHTML(w io.Writer, run *Run) error {
 			Worst: problems[:worst], More: problems[worst:], Tallies: run.tallies(), Total: run.total(),
 			Overviews: run.overviews(), Areas: run.sections(), Occurring: run.occurring(), Facts: run.facts(), Runbook: run.runbook(),
 			Cover: run.cover(problems), Changes: changes, Harmless: harmless, ClientTable: run.clientTable(),
+			LeadsWithVerdict: run.Kind.info().leadsWithVerdict,
 		},
 	}.Write(w)
 }
@@ -152,8 +155,9 @@ type requirement struct {
 
 type count struct {
 	Verdict
-	// Blocked checks are counted apart from the others with their verdict.
+	// Blocked checks, and checks that are marked as known, are counted apart from the others with their verdict.
 	Blocked bool
+	IsKnown bool
 	Number  int
 }
 
@@ -206,13 +210,14 @@ func severity(v Verdict) int {
 }
 
 func (q *requirement) add(r *Run, c CheckResult, timelines map[string]TimelineResult) {
-	at := slices.IndexFunc(q.Counts, func(k count) bool { return k.Verdict == c.Verdict && k.Blocked == c.Blocked })
+	isKnown := r.Kind.info().leadsWithVerdict && groupOf(c) == knownFailure
+	at := slices.IndexFunc(q.Counts, func(k count) bool { return k.Verdict == c.Verdict && k.Blocked == c.Blocked && k.IsKnown == isKnown })
 	if at < 0 {
 		at = len(q.Counts)
-		q.Counts = append(q.Counts, count{Verdict: c.Verdict, Blocked: c.Blocked})
+		q.Counts = append(q.Counts, count{Verdict: c.Verdict, Blocked: c.Blocked, IsKnown: isKnown})
 	}
 	q.Counts[at].Number++
-	d := detail{CheckResult: c, Name: strings.TrimPrefix(c.ID, c.Requirement+".")}
+	d := detail{CheckResult: c, Name: strings.TrimPrefix(c.ID, c.Requirement+"."), IsKnown: isKnown}
 	if c.Expectation.Status == Expected && !failed(c.Verdict) {
 		q.Others = append(q.Others, d)
 		return
@@ -231,4 +236,6 @@ type detail struct {
 	Again     string
 	Charts    []chart
 	Exchanges []shownExchange
+	// IsKnown is true if markKnown replaces the verdict.
+	IsKnown bool
 }

@@ -34,6 +34,8 @@ type kindInfo struct {
 	testsClient bool
 	// isShortIfPassed is true if the console shows a passed run in the form of console.passed.
 	isShortIfPassed bool
+	// leadsWithVerdict is true if the page begins with the verdict, and marks no excused check as a failure.
+	leadsWithVerdict bool
 }
 
 var runKinds = []kindInfo{
@@ -41,7 +43,7 @@ var runKinds = []kindInfo{
 		kind: ConformanceRun, command: "conformance", title: "Conformance", areaName: "area",
 		showsUntestedAreas: true, ratesClients: true, isShortIfPassed: true,
 	},
-	{kind: ChaosRun, command: "chaos", title: "Chaos run", areaName: "scenario", isShortIfPassed: true},
+	{kind: ChaosRun, command: "chaos", title: "Chaos run", areaName: "scenario", isShortIfPassed: true, leadsWithVerdict: true},
 	{kind: UpgradeRun, command: "upgrade", title: "Upgrade", areaName: "scenario"},
 	{kind: ExploreRun, command: "conformance explore", title: "Exploration", areaName: "area", isShortIfPassed: true},
 	{kind: ClientRun, command: "client", title: "Conformance", areaName: "area", testsClient: true, isShortIfPassed: true},

@@ -149,26 +149,42 @@ func (o *Overview) quietLanes() []string {
 	return names
 }
 
+// shownOverview is a timeline with an overview, as the page shows it.
+type shownOverview struct {
+	TimelineResult
+	// Mark is "fail", markKnown or empty.
+	Mark   string
+	IsOpen bool
+}
+
+// markKnown replaces the verdict of an excused check on the page.
+const markKnown = "known"
+
 // overviews returns the timelines that have an overview: first those with a new failure, then those with a known failure.
-func (r *Run) overviews() []TimelineResult {
+func (r *Run) overviews() []shownOverview {
 	hasFinding := map[string]bool{}
 	for _, c := range r.Checks {
-		if c.Verdict == Fail && c.Expectation.Status == Unexpected {
+		if c.hasNewFailure() {
 			hasFinding[c.Area] = true
 		}
 	}
 
-	var withFinding, violated, others []TimelineResult
+	var withFinding, violated, others []shownOverview
 	for _, t := range r.Timelines {
 		switch {
 		case t.Overview == nil:
 		case hasFinding[t.Area]:
-			withFinding = append(withFinding, t)
+			withFinding = append(withFinding, shownOverview{TimelineResult: t, Mark: string(Fail), IsOpen: true})
 		case t.Overview.Violation > 0:
-			violated = append(violated, t)
+			violated = append(violated, shownOverview{TimelineResult: t, Mark: markKnown, IsOpen: !r.Kind.info().leadsWithVerdict})
 		default:
-			others = append(others, t)
+			others = append(others, shownOverview{TimelineResult: t})
 		}
 	}
-	return slices.Concat(withFinding, violated, others)
+
+	all := slices.Concat(withFinding, violated, others)
+	if len(all) == 1 && len(others) == 1 {
+		all[0].IsOpen = true
+	}
+	return all
 }

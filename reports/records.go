@@ -293,7 +293,7 @@ type End struct {
 	Doubt string `json:"doubt,omitempty"`
 	// Errors has a difference for each route with errors that the baseline lacks, counted over all checks. It can be nil.
 	Errors *BaselineComparison `json:"errors,omitempty"`
-	// Confirmation is absent from runs without a baseline or an expectations file, and from logs up to release 0.7.0.
+	// Confirmation is absent from runs without a baseline, an old build or an expectations file, and from logs up to release 0.7.0.
 	Confirmation *Confirmation `json:"confirmation,omitempty"`
 }
 

@@ -1,6 +1,9 @@
 package reports
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Statement is something that a reader must know about a run, and that is not the verdict of a check: what an upgrade has lost, or
 // which defects a release is known to have. It never changes the exit code.
@@ -72,15 +75,29 @@ func (r *Run) knownDefects() []string {
 
 // statements returns those of some kinds, in the order of the kinds.
 func (r *Run) statements(kinds ...StatementKind) []Statement {
+	ordered := slices.Clone(r.Statements)
+	slices.SortStableFunc(ordered, func(a, b Statement) int { return cmp.Compare(a.rank(), b.rank()) })
+
 	var found []Statement
 	for _, kind := range kinds {
-		for _, s := range r.Statements {
+		for _, s := range ordered {
 			if s.Kind == kind {
 				found = append(found, s)
 			}
 		}
 	}
 	return found
+}
+
+// rank orders the statements of one kind. What a verdict does not cover limits its worth, so that comes first.
+func (s Statement) rank() int {
+	switch {
+	case s.Topic == TopicNotCovered:
+		return -1
+	case s.Topic == TopicKnownFailuresMet && s.Kind == StatementSummary:
+		return 1
+	}
+	return 0
 }
 
 // hasStatement reports whether the run says something about a topic.
@@ -96,6 +113,9 @@ const (
 	RunbookFile = "runbook.md"
 	SchemaFile  = "schema.sql"
 )
+
+// TopicNotCovered is the topic of the summary that says what a run has not written or read. Reports show it directly after the verdict.
+const TopicNotCovered = "not-covered"
 
 // TopicKnownDefects is the topic of the statement that lists the known defects of the tested release.
 const TopicKnownDefects = "known-defects"

@@ -19,6 +19,9 @@ type Confirmation struct {
 	Mistimed []string `json:"mistimed,omitempty"`
 	// HasBase is true if the old build could be run. Otherwise the attempts in the baseline stand for that build.
 	HasBase bool `json:"hasBase,omitempty"`
+	// BaseName names the old build of a chaos run. Excuses allow the symptoms that it has shown in the checks of the suspects.
+	BaseName string        `json:"baseName,omitempty"`
+	Excuses  []Expectation `json:"excuses,omitempty"`
 	// Problem says why a repetition could not be made. It is empty as a rule.
 	Problem string        `json:"problem,omitempty"`
 	Lasted  time.Duration `json:"lasted"`
