@@ -39,6 +39,7 @@ inputs:
   base:
     description: >-
       The old build to compare with. For conformance and bench, it is a start command, a distribution, an image or an address.
+      For chaos, it is any of these but an address.
       For client, it is the command that starts the adapter of that build.
     default: ""
   base-key:
@@ -125,7 +126,6 @@ runs:
         refuse() { echo "::error::$1"; exit 64; }
         case ${COMMAND:=conformance} in conformance | bench | chaos | client) ;; *) refuse "command: expected conformance, bench, chaos or client" ;; esac
         case ${INCONCLUSIVE:=fail} in fail | warn) ;; *) refuse "inconclusive: expected fail or warn" ;; esac
-        if [ -n "$BASE" ] && [ "$COMMAND" = chaos ]; then refuse "base needs command: bench, client or conformance"; fi
         if [ -n "$BASELINE_CACHE" ] && { [ -z "$BASE" ] || [ "$COMMAND" != conformance ]; }; then refuse "base-key needs base and command: conformance"; fi
         if [ -n "$BASELINE_CACHE" ] && [ -n "$BASELINE" ]; then refuse "expected base-key or baseline, found both"; fi
         if [ -n "$INPUT_EXPECTATIONS" ] && [ "$COMMAND" = bench ]; then refuse "expectations needs command: conformance, chaos or client"; fi

@@ -67,6 +67,8 @@ type Options struct {
 	HasEarlierExpectations bool
 	// Earlier is the run of the baseline, or nil. A part of the workload that its server could do must not be missing.
 	Earlier *reports.Run
+	// Base, if not nil, is the old build. It clears the failures that it shows too.
+	Base *Base
 	// SDK is a real client library, or nil. It needs real time.
 	SDK fixtures.SDK
 
@@ -131,6 +133,7 @@ func trust() engine.LatenessPolicy {
 // Run runs the scenarios and evaluates the invariants. The result is complete even if ctx ends. Errors come from the selection and
 // the sink. The known defects of an official release are named, and count as failures only with Options.Defects.
 func Run(ctx context.Context, o Options) (*reports.Run, error) {
+	given := o
 	var err error
 	if o.defects, err = o.knownDefects(ctx); err != nil {
 		return nil, err
@@ -171,7 +174,7 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 	}
 	log, err := engine.Run(ctx, engine.Session[cluster.Cluster]{
 		Plan: plan, Environment: environment{}, Header: o.Header, Expectations: o.gate.expectations,
-		Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp, Doubt: doubt,
+		Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp, Doubt: doubt, Confirm: given.confirmOnBase(ctx, o.clusters),
 	})
 	if err != nil {
 		return nil, err

@@ -66,6 +66,7 @@ func assemble(log *reports.Log) *reports.Run {
 	}
 	if run.Kind == reports.ChaosRun {
 		run.Statements = append(run.Statements, missingPartsStatements(run)...)
+		run.Statements = append(run.Statements, baseStatements(run, log)...)
 		run.Statements = append(run.Statements, knownFailuresMet(run)...)
 		run.Statements = append(run.Statements, overload(run)...)
 	}
@@ -135,7 +136,7 @@ func knownFailuresMet(run *reports.Run) []reports.Statement {
 		return nil
 	}
 
-	s := reports.Statement{Topic: reports.TopicKnownFailuresMet, Kind: reports.StatementSummary, Text: "The run has met known failures:"}
+	s := reports.Statement{Topic: reports.TopicKnownFailuresMet, Kind: reports.StatementSummary, Text: "Known defects have occurred, and do not fail the run:"}
 	if run.Exit != reports.ExitExpected {
 		s.Kind = reports.StatementWarning
 		s.Text = "The run has met known failures too, which are not the cause of its verdict:"

@@ -197,4 +197,5 @@ func (p *pool) close() {
 			l.remove()
 		}
 	}
+	p.idle = nil
 }

@@ -162,7 +162,6 @@ func TestActionShowsTheResults(t *testing.T) {
 		t.Errorf("expected the summary of the job, found %q", summary)
 	}
 	j.expect(map[string]any{"command": "doctor"}, "", 64, "expected conformance, bench, chaos or client")
-	j.expect(map[string]any{"command": "chaos", "base": "./old"}, "", 64, "needs command: bench")
 }
 
 func TestActionRunsChaos(t *testing.T) {
@@ -171,6 +170,10 @@ func TestActionRunsChaos(t *testing.T) {
 	inputs["baseline"] = "main"
 	j.expect(inputs, "EXIT_process=1", 1,
 		"ran chaos|--process|./start.sh {host} {port} {members} {data}|--baseline|main|--out|nacos-tck-results|--expectations|chaos-known.yaml\n")
+
+	j.write("base/nacos-2.5.1.zip", "")
+	inputs = map[string]any{"command": "chaos", "dist": "head.zip", "base": "base/nacos-*.zip"}
+	j.expect(inputs, "", 0, "ran chaos|--dist|head.zip|--base|base/nacos-2.5.1.zip|--out|nacos-tck-results\n")
 }
 
 func TestActionNeverMakesARunItsOwnBaselineOfConformance(t *testing.T) {

@@ -34,7 +34,10 @@ configs: [{dataId: a, content: x}, {dataId: "a b", content: x}]`)
 		// runbook is in that file.
 		runbook string
 	}
-	chaos := []wholeRun{{args: "chaos run restart --line 1.4", says: []string{"PASSED"}}}
+	chaos := []wholeRun{
+		{args: "chaos run restart --line 1.4", says: []string{"PASSED"}},
+		{args: "chaos run partition --line 1.4 --select chaos.no-gaps --base 1.4", says: []string{"PASSED", "1 cleared by the old build"}},
+	}
 	passing := []wholeRun{
 		{args: "upgrade --from 1.4 --to 2.0", says: []string{"1.4.8 → 2.0.4, 3 of 3 nodes. Kept: 3 persistent instances", "Runbook: runbook.md"}},
 		{

@@ -55,6 +55,7 @@ The nodes of --target get no faults but your own commands of --fault, and these 
 		Example: `  nacos-tck chaos
   nacos-tck chaos run partition --tier core,complete,strict --out results
   nacos-tck chaos run kill database-outage --dist nacos-server-2.5.1.zip --mysql start
+  nacos-tck chaos --dist new.zip --base old.zip
   nacos-tck chaos run kill --nodes 3 --image nacos/nacos-server:v2.5.1
   nacos-tck chaos run kill --target nacos-0,nacos-1,nacos-2 --disposable --fault 'restart=ssh {host} systemctl restart nacos'
   nacos-tck chaos --kube nacos --disposable`,
@@ -67,6 +68,11 @@ The nodes of --target get no faults but your own commands of --fault, and these 
 
 // runScenarios runs the named scenarios, or else all that the cluster can have.
 func (f *Flags) runScenarios(c *cobra.Command, names []string) error {
+	f, err := f.withBase(c)
+	if err != nil {
+		return err
+	}
+
 	all := scenario.Shipped()
 	command := "nacos-tck chaos run"
 	var named []scenario.Scenario
@@ -103,6 +109,11 @@ func (f *Flags) runScenarios(c *cobra.Command, names []string) error {
 			o.Labels += " && (" + f.selection.Labels + ")"
 		}
 	}
+	if err := f.checkBase(c.Context()); err != nil {
+		return err
+	}
+	o.Base = f.baseOf(c)
+
 	return f.withCluster(c, o, func(o chaos.Options) error {
 		for _, s := range named {
 			if err := o.CanRunScenario(s); err != nil {

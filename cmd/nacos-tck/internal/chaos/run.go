@@ -31,6 +31,7 @@ type Flags struct {
 	Target    cli.TargetFlags
 	selection cli.SelectionFlags
 	seed      uint32
+	base      string
 	baseline  string
 	parallel  int
 
@@ -45,6 +46,8 @@ type Flags struct {
 	SaveMore func(dir string, run *reports.Run) error
 
 	known *fixtures.Expectations
+	// builds is nil without --base.
+	builds *builds
 }
 
 // DefaultNodes is the smallest cluster that survives the loss of a node.
@@ -77,6 +80,7 @@ func (f *Flags) Register(c *cobra.Command) {
 	help.AddFlags(c, "Results", func(flags *pflag.FlagSet) {
 		f.ResultFlags.Register(flags)
 		if c.Name() == "run" {
+			flags.StringVar(&f.base, "base", "", "clear the failures that this old `build` shows too: a distribution, an image, or a command with {port}")
 			flags.StringVar(&f.baseline, "baseline", "", "`directory` of an earlier chaos run, whose failures count as known failures")
 		}
 	})
@@ -131,7 +135,7 @@ func (f *Flags) WithServers(c *cobra.Command, o chaos.Options, purpose target.Us
 		o.Cluster = servers.Cluster
 		o.Header.Target = describeCluster(servers.Source.Target())
 		o.Header.Target.IsReference = f.Target.Kind() == target.Reference
-		o.Header.Command = fmt.Sprintf("%s --seed=%d", f.Target.Command(o.Header.Command), o.Seed)
+		o.Header.Command = fmt.Sprintf("%s --seed=%d", f.commandWithTarget(o.Header.Command), o.Seed)
 		return use(o, servers)
 	})
 }
@@ -172,17 +176,8 @@ func (f *Flags) Run(c *cobra.Command, o chaos.Options) (err error) {
 		printVerdict(c, v, o.Observer != nil)
 		captures.save(v.Scenario, v.Cluster, v.Violation)
 	}
-	closeLog := func() error { return nil }
-	if f.Out != "" {
-		sink, err := reports.CreateLog(f.Out)
-		if err != nil {
-			return exit.Usage("%w", err)
-		}
-		o.Sink = sink
-		closeLog = sink.Close
-	}
-	run, err := chaos.Run(c.Context(), o)
-	if err := errors.Join(err, closeLog()); err != nil {
+	run, err := f.record(c.Context(), o)
+	if err != nil {
 		return err
 	}
 	if err := errors.Join(captures.finish(run, o.Cluster), f.Save(run, f.renewed(run, o)), f.saveMore(run), cli.PrintRun(c, run)); err != nil {
@@ -192,6 +187,22 @@ func (f *Flags) Run(c *cobra.Command, o chaos.Options) (err error) {
 		fmt.Fprintln(c.ErrOrStderr(), step)
 	}
 	return exit.With(run.Exit, nil)
+}
+
+// record runs the scenarios, and keeps their event log in the directory of --out.
+func (f *Flags) record(ctx context.Context, o chaos.Options) (*reports.Run, error) {
+	if f.Out == "" {
+		return chaos.Run(ctx, o)
+	}
+
+	sink, err := reports.CreateLog(f.Out)
+	if err != nil {
+		return nil, exit.Usage("%w", err)
+	}
+	o.Sink = sink
+
+	run, err := chaos.Run(ctx, o)
+	return run, errors.Join(err, sink.Close())
 }
 
 func (f *Flags) saveMore(run *reports.Run) error {

@@ -17,7 +17,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -31,21 +30,14 @@ func (f *conformanceFlags) completeTargets(c *cobra.Command) error {
 		return f.tested.Complete()
 	}
 
-	f.old = &cli.TargetFlags{}
-	f.tested.Spec, f.old.Spec = f.target.Against(f.base)
-	_, unknownLine := release.Select(f.base)
-	_, statErr := os.Stat(f.old.Dist)
+	tested, old, err := f.target.WithBase(f.base)
+	if err != nil {
+		return err
+	}
+	f.tested = tested
+	f.old = &old
 
-	// With a stored baseline, the old build starts late or never. So its mistakes must show now.
 	switch {
-	case f.base == "": // such as a variable of CI that is not set
-		return exit.Usage("--base: expected the old build, found an empty name")
-	case f.old.IsReference() && unknownLine != nil:
-		return exit.Usage("--base: %w", unknownLine)
-	case f.old.Dist != "" && statErr != nil:
-		return exit.Usage("--base: expected a distribution, or a command with {port}, found no file %s", f.target.Hide(f.base))
-	case f.old.Dist != "" && cli.IsOfEarlierRun(f.base):
-		return exit.Usage("--base: expected the old build, found the results of a run in %s: name those with --baseline", f.base)
 	case !f.old.IsOwned() && f.old.Server() == f.tested.Server():
 		return exit.Usage("--base: expected another server than the tested server, found %s for both", f.target.Hide(f.base))
 	case f.console != "" && f.baseline == "":
@@ -54,9 +46,6 @@ func (f *conformanceFlags) completeTargets(c *cobra.Command) error {
 		return exit.Usage("--base: with --in-cluster, expected the URL of a server that the pod can reach, found %s", f.old.Noun())
 	}
 
-	if !f.old.IsReference() {
-		f.old.Line = f.tested.Line
-	}
 	return cmp.Or(f.tested.Complete(), f.old.Complete())
 }
 

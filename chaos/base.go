@@ -1,0 +1,226 @@
+package chaos
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// MostBaseRuns is how often a failed scenario runs on the old build at most. Three runs find a race of every second run in seven of
+// eight cases. Each further run would add minutes to every real regression.
+const MostBaseRuns = 3
+
+// Base is the old build, on which the failed scenarios run too. A failure is cleared only if that build shows it.
+type Base struct {
+	// Name is for reports.
+	Name string
+	// Run gives the options a cluster of the old build, calls Run with them, and removes the cluster. The numbers begin with 1.
+	Run func(ctx context.Context, number int, o Options) (*reports.Run, error)
+	// Notify gets a line before each such run. It may be nil.
+	Notify func(string)
+}
+
+// confirmOnBase returns the last step of a run with an old build, or nil. The options must be as the caller of Run has given them.
+func (o Options) confirmOnBase(ctx context.Context, clusters *pool) func(*reports.Log) {
+	if o.Base == nil {
+		return nil
+	}
+
+	return func(log *reports.Log) {
+		c := newControl(o, log)
+		if len(c.outcome.Suspects) == 0 {
+			return
+		}
+
+		clusters.close() // the builds must not compete for processors, ports or a database
+		log.End.Confirmation = c.outcome
+
+		began := time.Now()
+		if err := c.run(ctx); err != nil {
+			c.outcome.Problem = err.Error()
+		}
+		c.outcome.Lasted = time.Since(began)
+	}
+}
+
+// control runs the scenarios of the suspects on the old build. The new build runs nothing again, because a race that does not come
+// again is still a defect.
+type control struct {
+	options Options
+	// log has the results of the new build.
+	log     *reports.Log
+	outcome *reports.Confirmation
+	// untestable has the suspects whose checks cannot run on the old build.
+	untestable map[string]bool
+}
+
+func newControl(o Options, log *reports.Log) control {
+	c := control{options: o, log: log, outcome: &reports.Confirmation{HasBase: true, BaseName: o.Base.Name}, untestable: map[string]bool{}}
+
+	for _, check := range c.remaining() {
+		c.outcome.Suspects = append(c.outcome.Suspects, reports.Suspect{
+			Check: check.ID, Detail: check.Reason, Decision: reports.DecisionNotCleared, New: reports.Frequency{Shown: 1, Of: 1},
+		})
+	}
+	return c
+}
+
+// remaining returns the violations that still fail the run, and that a further run of the old build could clear.
+func (c control) remaining() []reports.CheckResult {
+	return lists.Filter(reports.Assemble(c.log).Checks, func(check reports.CheckResult) bool {
+		return check.Verdict == reports.Fail && check.Expectation.Status == reports.Unexpected && !c.untestable[check.ID]
+	})
+}
+
+func (c control) run(ctx context.Context) error {
+	base := c.options.Base
+
+	for number := 1; number <= MostBaseRuns && ctx.Err() == nil; number++ {
+		failures := c.remaining()
+		if len(failures) == 0 {
+			break
+		}
+
+		scenarios := scenariosOf(failures)
+		if base.Notify != nil {
+			base.Notify(fmt.Sprintf("running %s on the old build (run %d of at most %d)", strings.Join(scenarios, ", "), number, MostBaseRuns))
+		}
+
+		old, err := base.Run(ctx, number, c.options.onBase(scenarios))
+		if err != nil {
+			return err
+		}
+		if err := errorOfBase(old); err != nil {
+			return err
+		}
+
+		for _, failure := range failures {
+			c.count(failure, old)
+		}
+	}
+	return nil
+}
+
+func scenariosOf(checks []reports.CheckResult) (names []string) {
+	for _, c := range checks {
+		if !slices.Contains(names, c.Area) {
+			names = append(names, c.Area)
+		}
+	}
+	return names
+}
+
+// onBase returns the options for some scenarios on the old build. They have the same seed and workload, and no cluster.
+func (o Options) onBase(scenarios []string) Options {
+	var areas []string
+	o.Scenarios = slices.Clone(o.Scenarios)
+	for i, s := range o.Scenarios {
+		if slices.Contains(scenarios, s.Name) {
+			o.Scenarios[i].Optional = false // otherwise a known defect of the old release could leave the scenario out
+			areas = append(areas, "area:"+s.Name)
+		}
+	}
+
+	labels := "(" + strings.Join(areas, " || ") + ")"
+	if o.Labels != "" {
+		labels += " && (" + o.Labels + ")"
+	}
+	o.Labels = labels
+	o.Budget = 0
+
+	o.Base = nil
+	o.Cluster = nil
+	o.StartNew = nil
+	o.Supply = nil
+	o.Earlier = nil
+	o.Expectations = nil
+	o.Header.Target = reports.Target{}
+	o.Header.Statements = nil
+
+	o.Sink = nil
+	o.Observer = nil
+	o.Notify = nil
+	o.Finished = nil
+	return o
+}
+
+// errorOfBase returns why no result of a run can be trusted, or nil.
+func errorOfBase(old *reports.Run) error {
+	switch {
+	case old.Stop != nil:
+		return errors.New(old.Stop.Reason)
+	case old.Exit == reports.ExitDefect:
+		return errors.New("its run has had an internal error: test the old build alone to see why")
+	}
+	return nil
+}
+
+// count adds what a run of the old build proves about a failure.
+func (c control) count(failure reports.CheckResult, old *reports.Run) {
+	at := slices.IndexFunc(old.Checks, func(check reports.CheckResult) bool { return check.ID == failure.ID })
+	if at < 0 || cannotRun(old.Checks[at]) {
+		c.untestable[failure.ID] = true
+		return
+	}
+
+	onOld := old.Checks[at]
+	wasOverloaded := slices.ContainsFunc(old.Checks, func(check reports.CheckResult) bool {
+		return check.Area == failure.Area && invariant.IsDueToOverload(check)
+	})
+	if wasOverloaded || (onOld.Verdict != reports.Pass && onOld.Verdict != reports.Fail) {
+		return
+	}
+
+	excuses := excusesOfBase(failure, onOld)
+	c.outcome.Excuses = append(c.outcome.Excuses, excuses...)
+
+	suspect := &c.outcome.Suspects[slices.IndexFunc(c.outcome.Suspects, func(s reports.Suspect) bool { return s.Check == failure.ID })]
+	suspect.Old.Of++
+	if len(reports.Unexcused(failure, excuses)) < len(failure.Observed()) {
+		suspect.Old.Shown++
+	}
+	if len(unmatched(failure, c.log)) == 0 {
+		suspect.Decision = reports.DecisionVaries
+	}
+}
+
+// cannotRun reports whether a check would have no verdict in a further run either.
+func cannotRun(c reports.CheckResult) bool {
+	isByChance := c.Code == reports.NotExercised
+	return !isByChance && slices.Contains([]reports.Verdict{reports.NotRun, reports.Inapplicable, reports.Unsupported, reports.Untestable}, c.Verdict)
+}
+
+// excusesOfBase returns the excuses for the symptoms that both builds have shown in a check, with the limits of a known failure.
+//
+// Only such a common symptom also covers its milder forms. By themselves, those forms can come from another defect.
+func excusesOfBase(onNew, onOld reports.CheckResult) (all []reports.Expectation) {
+	if onOld.Verdict != reports.Fail {
+		return nil
+	}
+
+	for _, s := range onOld.Observed() {
+		isCommon := slices.ContainsFunc(onNew.Observed(), func(other reports.Symptom) bool {
+			return other.Code == s.Code && other.Cause == s.Cause && other.Case == s.Case
+		})
+		if !isCommon {
+			continue
+		}
+
+		for _, known := range append(otherForms(onOld, s), s.Known()) {
+			all = append(all, reports.Expectation{Check: onNew.ID, Verdict: reports.Fail, Symptom: known})
+		}
+	}
+	return all
+}
+
+// unmatched returns the symptoms of a failure that neither the known failures nor the old build excuse.
+func unmatched(failure reports.CheckResult, log *reports.Log) []reports.Symptom {
+	return reports.Unexcused(failure, slices.Concat(log.Expectations, log.End.Confirmation.Excuses))
+}
