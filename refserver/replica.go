@@ -82,7 +82,7 @@ func (s *Server) joinCluster(ctx context.Context, st *state) (err error) {
 	}
 	st.replica, err = raftlog.Open(raftlog.Config{
 		Peers: s.peers, Disk: s.disk, Election: s.options.election, Stale: s.b.Raft.StaleLeader, Moves: s.options.moves, Log: s.log,
-		Founders: s.founders, Rejoins: s.process != nil,
+		Founders: s.founders, Rejoins: s.process != nil, Snapshots: s.snapshotOptions(),
 	})
 	if err != nil {
 		return &DataError{err}

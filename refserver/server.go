@@ -35,6 +35,7 @@ type Server struct {
 	faults         faults
 	conns          clientConns
 	requests       *requestLog
+	loads          snapshotLoads
 	access         *connector.AccessLog // nil without WithAccessLog
 	meters         *metrics.Collector
 	beats          *beatSender

@@ -8,7 +8,30 @@ type Mutation struct {
 	KeepsLocks bool
 	// The defect of a background job. Source: only mutants have it.
 	Job JobFault
+	// The data that a member leaves out of its Raft snapshots. Source: only mutants have it.
+	SnapshotOmits StoredData
+	// The data that a member keeps although the snapshot of the leader no longer has it. Source: only mutants have it.
+	SnapshotKeepsRemoved StoredData
 }
+
+// StoredData is a kind of data in the Raft snapshots of a cluster.
+type StoredData string
+
+// The kinds of data that a snapshot can get wrong.
+const (
+	StoredNamespaces          StoredData = "namespaces"
+	StoredSwitches            StoredData = "switches"
+	StoredServices            StoredData = "services"
+	StoredPersistentInstances StoredData = "persistent-instances"
+	StoredInstanceMetadata    StoredData = "instance-metadata"
+	StoredConfigs             StoredData = "configs"
+	StoredGrayReleases        StoredData = "config-grays"
+	StoredConfigHistory       StoredData = "config-history"
+	StoredCapacities          StoredData = "config-capacities"
+	StoredUsers               StoredData = "users"
+	StoredRoles               StoredData = "roles"
+	StoredPermissions         StoredData = "permissions"
+)
 
 // Rewrite replaces text in HTTP messages or in unary gRPC calls. The text of an HTTP message is that of HTTP/1.1, with headers and
 // body. The text of a gRPC message is its payload type, a space and its JSON.

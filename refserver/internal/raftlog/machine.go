@@ -54,6 +54,8 @@ type position struct{ Index, Term uint64 }
 type machine struct {
 	self string
 	log  *slog.Logger
+	// snapshots does not change once Raft runs.
+	snapshots SnapshotOptions
 
 	// mu is locked before the locks of the domains.
 	mu      sync.Mutex
@@ -65,6 +67,8 @@ type machine struct {
 	// pending are the writes of this member that have no outcome yet.
 	pending map[uint64]chan error
 	waiting []waiter
+	// hasOwnSnapshot is set until Raft has restored the snapshot that the disk had at the start.
+	hasOwnSnapshot bool
 }
 
 // waiter waits until an index is applied.
@@ -210,7 +214,12 @@ func (m *machine) wake() {
 func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return snapshot{m.applied, m.state.Clone()}, nil
+
+	state := m.state.Clone()
+	if bucket := m.snapshots.Omits; bucket != "" {
+		state.Drop(bucket)
+	}
+	return snapshot{m.applied, state}, nil
 }
 
 // Restore implements raft.FSM. The domains get what differs from their state.
@@ -227,9 +236,16 @@ func (m *machine) Restore(from io.ReadCloser) error {
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
+
+	isFromLeader := !m.hasOwnSnapshot
+	m.hasOwnSnapshot = false
 	if at.Index < m.applied.Index {
 		return nil // the replayed log has more
 	}
+	if bucket := m.snapshots.KeepsRemoved; bucket != "" {
+		next.KeepFrom(m.state, bucket)
+	}
+
 	changes, err := m.state.ChangesTo(next)
 	if err != nil {
 		return err
@@ -239,6 +255,10 @@ func (m *machine) Restore(from io.ReadCloser) error {
 	}
 	m.state = next
 	m.moveTo(at)
+
+	if m.snapshots.Loaded != nil {
+		m.snapshots.Loaded(isFromLeader)
+	}
 	return nil
 }
 

@@ -44,8 +44,9 @@ type Config struct {
 	// Founders are the members with which every log begins; nil for those of Peers. The leader adds the others.
 	Founders []string
 	// Rejoins is set if the member was part of the running cluster before. Its leader knows who has joined or left since.
-	Rejoins bool
-	Log     *slog.Logger
+	Rejoins   bool
+	Snapshots SnapshotOptions
+	Log       *slog.Logger
 }
 
 // Node is a member of the cluster.
@@ -65,6 +66,8 @@ type Node struct {
 	closing   sync.Once
 	number    atomic.Uint64
 	stale     time.Duration
+	// snapshotting has an element while Snapshot runs. Waiting for a mutex would stop virtual time.
+	snapshotting chan struct{}
 
 	mu sync.Mutex
 	// leadership is set while this member is the leader.
@@ -81,6 +84,7 @@ func Open(c Config) (*Node, error) {
 	n := &Node{
 		self: c.Peers.Self(), peers: c.Peers, disk: c.Disk, stale: c.Stale, log: c.Log, nextLeader: make(chan struct{}),
 		machine: newMachine(c.Peers.Self(), c.Log), closed: make(chan struct{}), stopped: make(chan struct{}), remote: make(chan *remote, 1),
+		snapshotting: make(chan struct{}, 1),
 	}
 	n.number.Store(rand.Uint64())
 	n.remote <- nil
@@ -100,7 +104,7 @@ func (n *Node) open(c Config) error {
 	conf.LeaderLeaseTimeout = c.Election
 	conf.MaxAppendEntries = 512
 	conf.BatchApplyCh = true
-	conf.TrailingLogs = 1024
+	conf.TrailingLogs = trailingLogs
 	conf.SnapshotThreshold = 4096
 	conf.SnapshotInterval = 15 * time.Second
 	conf.ShutdownOnRemove = false
@@ -122,6 +126,8 @@ func (n *Node) open(c Config) error {
 	if err := n.bootstrap(*conf, c); err != nil {
 		return err
 	}
+	n.machine.snapshots = c.Snapshots
+	_, n.machine.hasOwnSnapshot = c.Disk.lastSnapshot()
 	n.raft, err = raft.NewRaft(conf, n.machine, c.Disk.logs, c.Disk.stable, c.Disk.snapshots, n.transport)
 	if err != nil {
 		return fmt.Errorf("start Raft: %w", err)
@@ -211,17 +217,6 @@ func server(address string) raft.Server {
 
 // Attach restores the state in empty domains. From then on they get all writes of the cluster.
 func (n *Node) Attach(domains ...durable.Domain) error { return n.machine.attach(domains) }
-
-// Snapshot stores the state, so that the next start does not have to apply the log up to now.
-func (n *Node) Snapshot() error {
-	// The library names a snapshot by its index and its millisecond, and fails if the snapshot before has the same name.
-	time.Sleep(time.Millisecond)
-
-	if err := n.raft.Snapshot().Error(); !errors.Is(err, raft.ErrNothingNewToSnapshot) {
-		return err
-	}
-	return nil
-}
 
 // Close ends the member. Waiting writes fail.
 func (n *Node) Close() (problem error) {

@@ -114,6 +114,18 @@ func (s *State) Clone() *State {
 	return c
 }
 
+// Drop removes all values of a bucket. Only mutants call it.
+func (s *State) Drop(bucket string) { delete(s.buckets, bucket) }
+
+// KeepFrom adds the values of a bucket that only an earlier state has. Only mutants call it.
+func (s *State) KeepFrom(earlier *State, bucket string) {
+	for key, v := range earlier.buckets[bucket] {
+		if _, exists := s.buckets[bucket][key]; !exists {
+			s.write(write{bucket: bucket, key: key, data: v.data})
+		}
+	}
+}
+
 // Write writes the state, in the order of the first writes.
 func (s *State) Write(w io.Writer) error {
 	e := encoding.NewEncoder(w)
