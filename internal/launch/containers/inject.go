@@ -13,6 +13,12 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 )
 
+// Supported are the faults that containers can have.
+var Supported = faults.Support{
+	cluster.Kill, cluster.Stop, cluster.Erase, cluster.Pause, cluster.Upgrade, cluster.Partition,
+	cluster.DatabaseOutage, cluster.SlowDatabase, cluster.ReadOnlyDatabase,
+}
+
 // CanInject implements cluster.Cluster.
 func (c *Cluster) CanInject(f cluster.Fault) error {
 	switch err := faults.Check(f, c.options.Nodes); {
@@ -26,10 +32,10 @@ func (c *Cluster) CanInject(f cluster.Fault) error {
 		return errors.New("containers have no partition of one direction or port; --dist and --process have it on Linux")
 	case f.Kind == cluster.Remove || f.Kind == cluster.NewAddress:
 		return fmt.Errorf("containers have a fixed member list; --dist has the fault %s", f.Kind)
-	case f.Kind.EndsNodes() || f.Kind.OfClients() || f.Kind == cluster.Pause || f.Kind == cluster.Partition:
-		return nil
+	case !Supported.Has(f.Kind):
+		return fmt.Errorf("containers do not have the fault %s; --dist and --process have it on Linux", f.Kind)
 	}
-	return fmt.Errorf("containers do not have the fault %s; --dist and --process have it on Linux", f.Kind)
+	return nil
 }
 
 // Inject implements cluster.Cluster. The journal has no step for a fault, because it removes the whole cluster.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/launch/faults"
 	"github.com/nacos-tck/nacos-tck/internal/launch/shell"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 )
@@ -26,6 +27,14 @@ var undoNames = map[cluster.Kind]string{
 	cluster.SlowDatabase: "reset-database", cluster.ReadOnlyDatabase: "reset-database",
 	cluster.Remove: "add", cluster.NewAddress: "start",
 	cluster.Partition: "heal", cluster.Loss: "heal", cluster.Delay: "heal", cluster.Throttle: "heal",
+}
+
+// Supported returns the faults for which the user can give a command.
+func Supported() faults.Support {
+	return slices.DeleteFunc(cluster.Kinds(), func(kind cluster.Kind) bool {
+		_, hasName := undoNames[kind]
+		return !hasName
+	})
 }
 
 // parseCommands reads the values of --fault for a cluster of the given size.

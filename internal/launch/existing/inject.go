@@ -26,6 +26,8 @@ func (c *Cluster) CanInject(f cluster.Fault) error {
 	}
 	command, given := c.commands[f.Kind]
 	switch {
+	case !Supported().Has(f.Kind):
+		return fmt.Errorf("no command can cause the fault %s", f.Kind)
 	case !given:
 		return fmt.Errorf("the fault needs a command: --disposable --fault '%s=COMMAND'", f.Kind)
 	case !f.Kind.OfNetwork():

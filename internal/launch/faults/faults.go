@@ -31,6 +31,13 @@ func Check(f cluster.Fault, size int) error {
 	return nil
 }
 
+// Support lists the kinds of faults that a launcher can inject, at least with some options. The launcher refuses every other kind,
+// which would otherwise pass without an effect.
+type Support []cluster.Kind
+
+// Has is also true for the faults of clients, because the workload causes them on every cluster.
+func (s Support) Has(kind cluster.Kind) bool { return kind.OfClients() || slices.Contains(s, kind) }
+
 // PortOffsets are the distances of ports from the main port.
 var PortOffsets = map[cluster.Port]int{cluster.HTTPPort: 0, cluster.GRPCPort: wire.ClusterOffset, cluster.RaftPort: wire.RaftOffset}
 

@@ -158,11 +158,18 @@ func (c *Cluster) Servers() *refserver.Cluster { return c.servers }
 // Nodes implements cluster.Cluster.
 func (c *Cluster) Nodes() []*fixtures.Target { return c.nodes }
 
-// supported lists the faults that work in this process, so that a new kind is refused and does not pass without an effect.
-// The workload makes the faults of clients.
-var supported = []cluster.Kind{
+// LoadedSnapshots implements cluster.SnapshotObserver.
+func (c *Cluster) LoadedSnapshots(node int) (all []cluster.LoadedSnapshot, isKnown bool) {
+	for _, load := range c.servers.Node(node).SnapshotLoads() {
+		all = append(all, cluster.LoadedSnapshot{IsFromLeader: load.IsFromLeader})
+	}
+	return all, true
+}
+
+// Supported are the faults that work in this process.
+var Supported = faults.Support{
 	cluster.Kill, cluster.Stop, cluster.Erase, cluster.Pause, cluster.Remove, cluster.Upgrade,
-	cluster.Partition, cluster.Loss, cluster.Delay, cluster.Reset, cluster.HalfOpen,
+	cluster.Partition, cluster.Loss, cluster.Delay,
 }
 
 // CanInject implements cluster.Cluster.
@@ -173,7 +180,7 @@ func (c *Cluster) CanInject(f cluster.Fault) error {
 	if f.Kind == cluster.NewAddress {
 		return fmt.Errorf("the fault %s needs a network namespace for each server: use --dist", f.Kind)
 	}
-	if f.Port != "" || !slices.Contains(supported, f.Kind) {
+	if f.Port != "" || !Supported.Has(f.Kind) {
 		return fmt.Errorf("the %s needs servers in processes of their own: use --process", f)
 	}
 	c.mu.Lock()

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -129,13 +128,16 @@ func (c *Cluster) probe(ctx context.Context) error {
 	return ctx.Err()
 }
 
+// Supported are the faults that need no command of the user.
+var Supported = faults.Support{
+	cluster.Kill, cluster.Stop, cluster.Erase, cluster.Pause, cluster.Partition, cluster.Loss, cluster.Throttle, cluster.Remove,
+}
+
 // announce lists the built-in faults that are not possible, with one line for each reason.
 func (c *Cluster) announce() {
 	var reasons []string
 	kinds := map[string][]string{}
-	for _, kind := range []cluster.Kind{
-		cluster.Kill, cluster.Stop, cluster.Erase, cluster.Pause, cluster.Partition, cluster.Loss, cluster.Throttle, cluster.Remove,
-	} {
+	for _, kind := range Supported {
 		if err := c.obstacle(kind); err != nil && !c.HasCommand(kind) {
 			if kinds[err.Error()] == nil {
 				reasons = append(reasons, err.Error())
@@ -171,6 +173,8 @@ func (c *Cluster) obstacle(kind cluster.Kind) error {
 	switch {
 	case !c.allowsFaults:
 		return errors.New("it interrupts all clients of the deployment and can destroy its data; if that is acceptable, add --disposable")
+	case !Supported.Has(kind):
+		return fmt.Errorf("on Kubernetes it needs a command: --fault '%s=COMMAND'", kind)
 	case kind == cluster.Remove:
 		return c.noRemoval
 	case kind == cluster.Erase:
@@ -183,12 +187,10 @@ func (c *Cluster) obstacle(kind cluster.Kind) error {
 		return c.noDeletion
 	case kind == cluster.Stop && c.noSignals != nil:
 		return fmt.Errorf("deleting the pod would erase its data, and a signal is not possible: %w", c.noSignals)
-	case slices.Contains([]cluster.Kind{cluster.Stop, cluster.Kill, cluster.Pause}, kind):
-		return c.noSignals
-	case slices.Contains([]cluster.Kind{cluster.Partition, cluster.Loss, cluster.Throttle}, kind):
+	case kind.OfNetwork():
 		return c.noFilters
 	}
-	return fmt.Errorf("on Kubernetes it needs a command: --fault '%s=COMMAND'", kind)
+	return c.noSignals
 }
 
 // deletesToStop reports whether the fault cluster.Stop deletes the pod, as a rollout does. Otherwise it restarts only the container.

@@ -53,6 +53,8 @@ type Program struct {
 	Notice string
 	// Failure, if not nil, returns why a start has failed, or "". Some servers do not end then.
 	Failure func(Place) string
+	// LoadedSnapshots, if not nil, reads from the logs of a server which Raft snapshots it has loaded.
+	LoadedSnapshots func(Place) (_ []LoadedSnapshot, isKnown bool)
 	// SetMembers, if not nil, changes the member list of a server that runs.
 	SetMembers func(p Place, members []string) error
 	// UsesHost and UsesData say whether the server listens at Place.Address, and keeps its data in Place.Data.
@@ -62,6 +64,12 @@ type Program struct {
 	Unreadable string
 	// Secrets are removed from its output.
 	Secrets redact.Secrets
+}
+
+// LoadedSnapshot has the fields of cluster.LoadedSnapshot, whose package imports this package.
+type LoadedSnapshot struct {
+	Group        string
+	IsFromLeader bool
 }
 
 // Shell returns the program for a shell command with placeholders. known are secrets that it may have or print.

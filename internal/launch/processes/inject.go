@@ -15,10 +15,20 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
+// Supported are the faults that processes can have.
+var Supported = faults.Support{
+	cluster.Kill, cluster.Stop, cluster.Erase, cluster.Pause, cluster.FullDisk, cluster.FileLimit, cluster.ClockJump,
+	cluster.NewAddress, cluster.Upgrade, cluster.Remove,
+	cluster.DatabaseOutage, cluster.SlowDatabase, cluster.ReadOnlyDatabase,
+	cluster.Partition, cluster.Loss, cluster.Delay, cluster.Throttle,
+}
+
 func (c *processes) CanInject(f cluster.Fault) error {
 	switch err := faults.Check(f, len(c.nodes)); {
 	case err != nil:
 		return err
+	case !Supported.Has(f.Kind):
+		return fmt.Errorf("processes do not have the fault %s", f.Kind)
 	case f.Kind.OfNetwork():
 		return c.noNetwork
 	case (f.Kind == cluster.Erase || f.Kind == cluster.FullDisk) && !c.options.Program.UsesData:

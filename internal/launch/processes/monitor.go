@@ -27,6 +27,20 @@ func (c *processes) LastOutput(node int) string { return c.nodes[node].Tail() }
 // Crashes implements cluster.Logger.
 func (c *processes) Crashes(node int) (lines []string, file string) { return c.nodes[node].Crashes() }
 
+// LoadedSnapshots implements cluster.SnapshotObserver.
+func (c *processes) LoadedSnapshots(node int) (all []cluster.LoadedSnapshot, isKnown bool) {
+	read := c.options.Program.LoadedSnapshots
+	if read == nil {
+		return nil, false
+	}
+
+	loaded, isKnown := read(c.nodes[node].Place)
+	for _, snapshot := range loaded {
+		all = append(all, cluster.LoadedSnapshot(snapshot))
+	}
+	return all, isKnown
+}
+
 // Usage implements cluster.Monitor. It needs /proc, and leaves out processes and files that disappear meanwhile.
 func (c *processes) Usage(_ context.Context, node int) (u cluster.Usage) {
 	pid := c.nodes[node].Supervisor.Pid()
