@@ -174,14 +174,16 @@ func (x excuse) addTo(entries []fixtures.KnownFailure, c reports.CheckResult) []
 // similarChecks returns the checks in which a race can show the failure of a check. A cluster without faults does not exceed a time limit
 // by chance, so a late recovery says nothing about such scenarios.
 func similarChecks(c reports.CheckResult, scenarios []scenario.Scenario) []string {
-	withFaults := slices.DeleteFunc(slices.Clone(scenarios), func(s scenario.Scenario) bool { return len(s.Steps) == 0 })
-	hasNoFaults := slices.ContainsFunc(scenarios, func(s scenario.Scenario) bool { return s.Name == c.Area && len(s.Steps) == 0 })
+	withFaults := slices.DeleteFunc(slices.Clone(scenarios), isWithoutFaults)
+	hasNoFaults := slices.ContainsFunc(scenarios, func(s scenario.Scenario) bool { return s.Name == c.Area && isWithoutFaults(s) })
 
 	if i, _ := invariantOf(c); hasNoFaults || !i.HasTimeLimits() {
 		return []string{c.Requirement}
 	}
 	return checksIn(withFaults, c.Requirement)
 }
+
+func isWithoutFaults(s scenario.Scenario) bool { return len(scenario.Kinds(s.Steps)) == 0 }
 
 // withSameFaults returns the scenarios that have all kinds of faults of the scenario of a check.
 func withSameFaults(c reports.CheckResult, scenarios []scenario.Scenario) []scenario.Scenario {

@@ -25,6 +25,7 @@ func assemble(log *reports.Log) *reports.Run {
 		run.MissingParts = []reports.MissingPart{}
 	}
 
+	var snapshots snapshotFindings
 	var withoutMajority, replaced []string
 	for i := range run.Timelines {
 		t := &run.Timelines[i]
@@ -42,6 +43,7 @@ func assemble(log *reports.Log) *reports.Run {
 		}
 
 		addMissingParts(run, h)
+		snapshots.add(t.Area, h)
 
 		record, err := upgrade.Decode(h, events)
 		if err == nil && (record.Start != nil || run.Kind == reports.UpgradeRun) {
@@ -67,6 +69,7 @@ func assemble(log *reports.Log) *reports.Run {
 	if run.Kind == reports.ChaosRun {
 		run.Statements = append(run.Statements, missingPartsStatements(run)...)
 		run.Statements = append(run.Statements, baseStatements(run, log)...)
+		run.Statements = append(run.Statements, snapshots.statements()...)
 		run.Statements = append(run.Statements, knownFailuresMet(run)...)
 		run.Statements = append(run.Statements, overload(run)...)
 	}

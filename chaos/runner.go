@@ -109,6 +109,8 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 		return engine.Untestable("%w", err)
 	}
 	defer r.workload.Close()
+	recordLoads := r.prepareSnapshots(ctx)
+	defer recordLoads()
 	workload.Sleep(ctx, baseline)
 	r.measure(ctx)
 	defer r.measure(ctx)
@@ -150,6 +152,13 @@ func (r *runner) ShowProgress(text string) {
 
 func (r *runner) steps(ctx context.Context, steps []scenario.Step) error {
 	for _, s := range steps {
+		if s.Fault == cluster.RaftSnapshot {
+			if err := r.snapshotStep(ctx, s); err != nil {
+				return err
+			}
+			continue
+		}
+
 		faults, err := r.faultsOf(ctx, s)
 		if err != nil {
 			return err

@@ -35,7 +35,7 @@ func (f Fault) Covers(o Entry) bool {
 func (f Fault) Has(node int) bool { return slices.Contains(f.Nodes, node) }
 
 // StopsNodes reports whether the nodes of the fault answer nobody.
-func (f Fault) StopsNodes() bool { return f.Kind.EndsNodes() || f.Kind == cluster.Pause }
+func (f Fault) StopsNodes() bool { return f.Kind.StopsNodes() }
 
 // Evidence returns what shows that the fault had an effect, or "".
 func (h *History) Evidence(f Fault) string {

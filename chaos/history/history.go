@@ -40,6 +40,9 @@ type History struct {
 	Reads, Writes []Entry
 	Disconnects   []Entry
 	Pushes        map[string]Pushes
+	// Snapshots are the requests for Raft snapshots, and Loads what the nodes have shown of loading snapshots.
+	Snapshots []Snapshot
+	Loads     []Loads
 	// Usage has measurements of all nodes: before the faults, in each, and at the end.
 	Usage [][]cluster.Usage
 	// Crashes are sentences about the panics and exceptions that the nodes have printed.
@@ -169,6 +172,8 @@ func (h *History) add(entry Entry, lastRead map[series]Entry) (err error) {
 		f := Fault{Start: entry.Start, End: entry.End, Event: e}
 		err = json.Unmarshal(e.Data, &f)
 		h.Faults = append(h.Faults, f)
+	case e.Name == EventSnapshot, e.Name == EventLoads:
+		err = h.addSnapshotEvent(entry)
 	case e.Name == EventPushes:
 		err = json.Unmarshal(e.Data, &h.Pushes)
 	case e.Name == EventDisconnect:

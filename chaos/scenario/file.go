@@ -87,10 +87,10 @@ func Parse(name string, content []byte) ([]Scenario, error) {
 	return f.Scenarios, inputfile.Join(v.mistakes)
 }
 
-// addDefaults names all nodes for the faults of the database, which the nodes share.
+// addDefaults names all nodes for the faults of the database, which the nodes share, and for snapshots.
 func addDefaults(steps []Step) {
 	for i, s := range steps {
-		if s.Nodes == "" && s.Fault.OfDatabase() {
+		if s.Nodes == "" && (s.Fault.OfDatabase() || s.Fault == cluster.RaftSnapshot) {
 			steps[i].Nodes = "all"
 		}
 		addDefaults(s.During)
@@ -108,11 +108,8 @@ func (v *validation) expect(holds bool, path, format string, args ...any) {
 	}
 }
 
-var kinds = []cluster.Kind{
-	cluster.Kill, cluster.Stop, cluster.Erase, cluster.Pause, cluster.FullDisk, cluster.FileLimit, cluster.DatabaseOutage, cluster.ClockJump,
-	cluster.Partition, cluster.Loss, cluster.Delay, cluster.Throttle, cluster.Reset, cluster.HalfOpen, cluster.Remove,
-	cluster.SlowDatabase, cluster.ReadOnlyDatabase, cluster.NewAddress,
-}
+// kinds are the kinds that a file can name. An upgrade has a command of its own.
+var kinds = slices.DeleteFunc(cluster.Kinds(), func(kind cluster.Kind) bool { return kind == cluster.Upgrade })
 
 func (v *validation) steps(list string, steps []Step) {
 	ports := []cluster.Port{cluster.HTTPPort, cluster.GRPCPort, cluster.RaftPort}
@@ -132,10 +129,11 @@ func (v *validation) steps(list string, steps []Step) {
 		v.expect(s.Fault.OfNetwork() || s.Port == "" && !s.OneWay, path, `"port" and "oneWay" only with a fault of the network`)
 		v.expect(s.Peers == "" || (s.Fault.OfNetwork() && s.hasOtherPeers()), path,
 			`"peers" only with a fault of the network, and both "nodes" and "peers" as indexes of different nodes, such as nodes: 0, peers: [1, 2]`)
-		needsBy := s.Fault == cluster.Delay || s.Fault == cluster.ClockJump || s.Fault == cluster.SlowDatabase
-		v.expect((s.By != "") == needsBy, path, `"by" with the faults delay, slow-database and clock-jump, and with no other`)
-		v.expect((s.Share > 0) == (s.Fault == cluster.Loss) && s.Share <= 1, path, `a "share" up to 1 with the fault loss, and with no other`)
-		v.expect((s.Rate > 0) == (s.Fault == cluster.Throttle), path, `a "rate" with the fault throttle, and with no other`)
+		needs := s.Fault.Parameter()
+		v.expect((s.By != "") == (needs == cluster.ByParameter), path, `"by" with the faults delay, slow-database and clock-jump, and with no other`)
+		v.expect((s.Share > 0) == (needs == cluster.ShareParameter) && s.Share <= 1, path, `a "share" up to 1 with the fault loss, and with no other`)
+		v.expect((s.Rate > 0) == (needs == cluster.RateParameter), path, `a "rate" with the fault throttle, and with no other`)
+		v.expect(s.Fault.IsFault() || (s.For == "" && s.During == nil), path, `"for" and "during" only with a fault; "then" waits after a %s`, s.Fault)
 		v.steps(path+".during", s.During)
 	}
 }

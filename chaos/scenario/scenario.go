@@ -29,9 +29,10 @@ type Scenario struct {
 }
 
 // Step injects a fault, waits, runs the steps of During, undoes the fault, and waits again.
+// A step of the kind cluster.RaftSnapshot has only Nodes and Then, which counts from the start of that step.
 type Step struct {
 	Fault cluster.Kind `yaml:"fault"`
-	// Nodes is one of roles, or indexes with commas. A file can leave it out for a fault of the database.
+	// Nodes is one of roles, or indexes with commas. A file can leave it out for a fault of the database, and for a snapshot.
 	Nodes  string   `yaml:"nodes,omitempty" list:"commas"`
 	For    Duration `yaml:"for,omitempty"`
 	During []Step   `yaml:"during,omitempty"`
@@ -117,6 +118,7 @@ func indexes(text string) (nodes []int) {
 }
 
 // Plan returns the faults of the steps in a cluster whose leader is node 0, and their length without the starts of nodes.
+// Snapshots are no faults, and count only in the length.
 func Plan(steps []Step, size int) (all []cluster.Fault, length time.Duration, err error) {
 	for _, s := range steps {
 		faults, err := s.Faults(size, 0)
@@ -132,7 +134,9 @@ func Plan(steps []Step, size int) (all []cluster.Fault, length time.Duration, er
 		}
 
 		for _, f := range faults {
-			all = slices.Concat(all, []cluster.Fault{f}, inner)
+			if f.Kind.IsFault() {
+				all = slices.Concat(all, []cluster.Fault{f}, inner)
+			}
 			if f.Kind == cluster.Remove { // a removed node must restart to come back
 				all = append(all, cluster.Fault{Kind: cluster.Stop, Nodes: f.Nodes})
 			}
@@ -205,11 +209,13 @@ func InTurn(steps []Step, size int) (all []Step) {
 	return all
 }
 
-// Kinds returns the kinds of the faults of the steps, each once.
+// Kinds returns the kinds of the faults of the steps, each once. Snapshots are no faults.
 func Kinds(steps []Step) (all []cluster.Kind) {
 	for _, s := range steps {
 		all = slices.Concat(all, []cluster.Kind{s.Fault}, Kinds(s.During))
 	}
+
+	all = slices.DeleteFunc(all, func(kind cluster.Kind) bool { return !kind.IsFault() })
 	slices.Sort(all)
 	return slices.Compact(all)
 }

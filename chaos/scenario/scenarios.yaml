@@ -11,11 +11,12 @@ scenarios:
       - {fault: kill, nodes: leader, for: 45s}
 
   - name: restart
-    description: One node shuts down and starts again.
+    description: One node shuts down and starts again from a Raft snapshot.
     issues: [6967, 10209, 15236, 13518, 8633]
     reported: "1.4.2 to 2.5.1"
     reproduced: "3.1.0: live HTTP instances turn unhealthy and disappear while the node joins"
     steps:
+      - {fault: raft-snapshot}
       - {fault: stop, nodes: follower, for: 10s}
 
   - name: rolling-restart
@@ -26,12 +27,13 @@ scenarios:
       - {fault: stop, nodes: each, for: 5s, then: 3s}
 
   - name: kill-all
-    description: All nodes are killed at once and start again.
+    description: All nodes are killed at once and start again from Raft snapshots.
     issues: [7219, 10818, 6684, 11178]
     reported: "2.0.1"
     reproduced: "2.3.2: one node hangs in its start"
     workload: [all-data]
     steps:
+      - {fault: raft-snapshot}
       - {fault: kill, nodes: all, for: 10s}
 
   - name: kill-majority
@@ -47,12 +49,18 @@ scenarios:
       - {fault: erase, nodes: follower, for: 10s}
 
   - name: pause
-    description: The leader stops for longer than instances live, as in a long garbage collection.
+    description: The leader stops for longer than instances live, as in a long garbage collection, and catches up by a Raft snapshot.
     issues: [8090, 3853]
     reported: "1.x, 2.x"
     reproduced: "2.3.2: the node lacks live instances for seconds after it resumes"
     steps:
-      - {fault: pause, nodes: leader, for: 45s}
+      - fault: pause
+        nodes: leader
+        for: 25s # until the others have taken over, and can write again
+        during: # a snapshot truncates the log only up to the snapshot before it
+          - {fault: raft-snapshot, then: 10s}
+          - {fault: raft-snapshot, then: 10s}
+          - {fault: raft-snapshot}
 
   - name: partition
     description: A minority is cut off until each side has removed the instances of the other.

@@ -35,7 +35,7 @@ func Overview(h *history.History, limits invariant.Limits) *reports.Overview {
 		faults.Rows = append(faults.Rows, []string{name, moment(h, f.Start), reports.Duration(f.End - f.Start), evidence})
 	}
 
-	tables := []reports.Table{findings(h), faults, sets(h, limits), convergence(h), subscribers(h), resources(h)}
+	tables := []reports.Table{findings(h), faults, snapshots(h), sets(h, limits), convergence(h), subscribers(h), resources(h)}
 	o.Tables = slices.DeleteFunc(tables, func(t reports.Table) bool { return len(t.Rows) == 0 })
 	return o
 }

@@ -47,7 +47,7 @@ func (w *Workload) startExtras(ctx context.Context) (err error) {
 		case ManyInstances:
 			err = w.registerMany(ctx)
 		case RaftSnapshot:
-			err = w.writeSnapshots(ctx)
+			w.writeSnapshotsAt(ctx, w.nodes)
 		case UnusualContent:
 			for _, it := range w.unusualContents() {
 				w.listen(ctx, it.Subject, config{id: it.key})
@@ -117,17 +117,6 @@ func (w *Workload) registerMany(ctx context.Context) error {
 		case <-registered:
 		case <-limit.Done():
 			return fmt.Errorf("expected the nodes to accept %d batches of %d instances, found %d", clients, instances, count)
-		}
-	}
-	return nil
-}
-
-func (w *Workload) writeSnapshots(ctx context.Context) error {
-	for _, n := range w.nodes {
-		self, _ := n.self(ctx)
-		request := inV1AndV3(func(v *api.Version) api.Request { return v.WriteRaftSnapshot(self) })
-		if a := n.send(ctx, requiredTime, request); a.outcome != history.OK {
-			return fmt.Errorf("expected %s to write a snapshot; it answers: %s", history.NodeName(n.index), a.problem())
 		}
 	}
 	return nil

@@ -80,6 +80,8 @@ type Workload struct {
 	stopAdding context.CancelFunc
 	// burstItems counts the items of WriteBeforeFault.
 	burstItems atomic.Int64
+	// spares are the instances of AddSpareInstances that are still registered.
+	spares []api.Instance
 
 	running sync.WaitGroup
 	stop    context.CancelFunc

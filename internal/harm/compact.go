@@ -78,8 +78,8 @@ func Compact(ctx context.Context, nodes []wire.HTTPOptions) Compaction {
 	// A node delays the requests to its database while it copies the database, so the members are asked in turn.
 	for _, member := range listed {
 		for _, group := range groupsToCompact(self) {
-			isAccepted := requestSnapshot(ctx, node, version.WriteRaftSnapshotOf(member, group))
-			if !isAccepted {
+			answer := RequestSnapshot(ctx, node, version.WriteRaftSnapshotOf(member, group))
+			if !answer.Acknowledged() {
 				return NotCompacted
 			}
 		}
@@ -100,16 +100,16 @@ func groupsToCompact(self api.Member) []string {
 	return []string{configGroup}
 }
 
-// requestSnapshot reports whether the node has acknowledged the request. Nacos waits 5 s for the member, whose snapshot goes on after
+// RequestSnapshot returns the last answer to a request for a snapshot. Nacos waits 5 s for the member, whose snapshot goes on after
 // that time. A later request then succeeds at once if nothing has changed.
-func requestSnapshot(ctx context.Context, node wire.HTTPOptions, r api.Request) bool {
+func RequestSnapshot(ctx context.Context, node wire.HTTPOptions, r api.Request) api.Answer {
 	const answerTime, limit, pause = 15 * time.Second, 20 * time.Second, 5 * time.Second
 	var answer api.Answer
 	poll.Until(ctx, limit, pause, func() bool {
 		answer = api.HTTPAnswer(node.Send(ctx, r.HTTPRequest, answerTime))
 		return !isStillWriting(answer)
 	})
-	return answer.Acknowledged()
+	return answer
 }
 
 // isStillWriting recognizes the texts of JRaft for a time-out, and for a snapshot that is in progress.

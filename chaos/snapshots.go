@@ -1,0 +1,153 @@
+package chaos
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/chaos/timeline"
+	"github.com/nacos-tck/nacos-tck/chaos/workload"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// prepareSnapshots does nothing for a scenario without snapshots. The result records which snapshots the nodes have loaded since.
+func (r *runner) prepareSnapshots(ctx context.Context) (recordLoads func()) {
+	steps := r.scenario.Steps
+	if !scenario.Has(steps, cluster.RaftSnapshot) && !slices.Contains(r.scenario.Workload, workload.RaftSnapshot) {
+		return func() {}
+	}
+
+	hasSnapshotInside := func(s scenario.Step) bool { return scenario.Has(s.During, cluster.RaftSnapshot) }
+	if slices.ContainsFunc(steps, hasSnapshotInside) {
+		r.workload.AddSpareInstances(ctx)
+	}
+
+	observer, observes := r.Cluster.(cluster.SnapshotObserver)
+	if !observes {
+		return func() {}
+	}
+
+	// The cluster may have run other scenarios.
+	earlier := make([][]cluster.LoadedSnapshot, r.size())
+	wasKnown := make([]bool, r.size())
+	for node := range earlier {
+		earlier[node], wasKnown[node] = observer.LoadedSnapshots(node)
+	}
+
+	return func() {
+		for node, before := range earlier {
+			all, isKnown := observer.LoadedSnapshots(node)
+			isContinued := len(all) >= len(before) && slices.Equal(all[:len(before)], before) // a log begins anew at midnight
+			if wasKnown[node] && isKnown && isContinued {
+				r.rec.Fact(history.EventLoads, history.Loads{Node: node, Snapshots: all[len(before):]})
+			}
+		}
+	}
+}
+
+// snapshotStep counts Then from the start of each snapshot, so that slow snapshots do not prolong a fault around them.
+func (r *runner) snapshotStep(ctx context.Context, s scenario.Step) error {
+	leader := 0
+	if s.Nodes == "leader" || s.Nodes == "follower" { // the question takes seconds if a node is paused
+		leader, _ = r.workload.Leader(ctx)
+	}
+
+	snapshots, err := s.Faults(r.size(), leader)
+	if err != nil {
+		return err
+	}
+
+	for _, snapshot := range snapshots {
+		end := time.Now().Add(s.Then.Value())
+		r.writeSnapshots(ctx, snapshot.Nodes)
+		workload.Sleep(ctx, time.Until(end))
+	}
+	return nil
+}
+
+// writeSnapshots passes over the nodes that are down or paused.
+func (r *runner) writeSnapshots(ctx context.Context, chosen []int) {
+	running := r.withoutFault(chosen, cluster.Kind.StopsNodes)
+	if len(running) == 0 || ctx.Err() != nil {
+		return
+	}
+
+	if problem := r.obstacleToSnapshots(); problem != "" {
+		for _, node := range running {
+			r.rec.Fact(history.EventSnapshot, history.Snapshot{Node: node, Problem: problem})
+		}
+		return
+	}
+
+	r.ShowProgress(cluster.Fault{Kind: cluster.RaftSnapshot, Nodes: running}.String())
+
+	unaffected := r.withoutFault(running, cluster.Kind.IsFault)
+	if len(r.active) > 0 && len(unaffected) > 0 {
+		r.workload.RemoveSpareInstance(ctx, unaffected[0])
+	}
+
+	r.workload.WriteSnapshots(ctx, running)
+}
+
+// obstacleToSnapshots returns why the steps with snapshots are left out, or "".
+func (r *runner) obstacleToSnapshots() string {
+	if !r.mayDamageCluster() {
+		return "an early snapshot is not known to be harmless, so it needs a cluster that can have faults (--disposable)"
+	}
+
+	// A node of 1.x stores a snapshot without telling its services, and the catalogue has no excuse for what follows.
+	// Source: nacos 1.4.8 NamingSnapshotOperation.onSnapshotLoad; not measured.
+	isThisByDefault := func(s scenario.Scenario) bool { return s.Name == r.scenario.Name && !s.Optional }
+	first := r.Cluster.Nodes()[0]
+	if first.IsRelease && release.Is1x(first.Version) && slices.ContainsFunc(scenario.Shipped(), isThisByDefault) {
+		return "the default scenarios ask Nacos 1.x for none"
+	}
+	return ""
+}
+
+// withoutFault returns the nodes that have no active fault of the chosen kinds.
+func (r *runner) withoutFault(nodes []int, isChosen func(cluster.Kind) bool) []int {
+	return slices.DeleteFunc(slices.Clone(nodes), func(node int) bool {
+		return slices.ContainsFunc(r.active, func(f cluster.Fault) bool { return isChosen(f.Kind) && slices.Contains(f.Nodes, node) })
+	})
+}
+
+// mayDamageCluster reports whether the servers end with the run, or their owner has allowed faults beyond the connections of clients.
+func (r *runner) mayDamageCluster() bool {
+	if r.Cluster.Nodes()[0].Undo == nil { // only servers that stay have an undo log
+		return true
+	}
+
+	return slices.ContainsFunc(cluster.Kinds(), func(kind cluster.Kind) bool {
+		isDamaging := kind.IsFault() && !kind.OfClients() && kind != cluster.Upgrade
+		return isDamaging && r.Cluster.CanInject(cluster.Fault{Kind: kind, Nodes: []int{0}}) == nil
+	})
+}
+
+// snapshotFindings collects what the scenarios of a run have shown about recovery from snapshots.
+type snapshotFindings struct{ seen, notSeen []string }
+
+func (f *snapshotFindings) add(scenario string, h *history.History) {
+	seen, notSeen := timeline.Recoveries(h)
+	for _, sentence := range seen {
+		f.seen = append(f.seen, scenario+": "+sentence)
+	}
+	for _, sentence := range notSeen {
+		f.notSeen = append(f.notSeen, scenario+": "+sentence)
+	}
+}
+
+func (f *snapshotFindings) statements() []reports.Statement {
+	all := []reports.Statement{
+		{Topic: "raft-snapshots", Kind: reports.StatementNote, Text: "Nodes have recovered from Raft snapshots:", Details: f.seen},
+		{
+			Topic: "raft-snapshots-not-seen", Kind: reports.StatementSummary, Details: f.notSeen,
+			Text: "Recovery from a Raft snapshot was left out or not seen here, so the verdict may not cover it:",
+		},
+	}
+	return slices.DeleteFunc(all, func(s reports.Statement) bool { return len(s.Details) == 0 })
+}

@@ -1,0 +1,180 @@
+package chaos_test
+
+import (
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+const (
+	snapshotsSeen    = "raft-snapshots"
+	snapshotsNotSeen = "raft-snapshots-not-seen"
+)
+
+func detailsOfTopic(run *reports.Run, topic string) (details []string) {
+	for _, s := range run.Statements {
+		if s.Topic == topic {
+			details = append(details, s.Details...)
+		}
+	}
+	return details
+}
+
+func TestNodesRecoverFromSnapshots(t *testing.T) {
+	testenv.Long(t)
+
+	for name, seen := range map[string]string{
+		"restart":       `^restart: node \d: started from a snapshot$`,
+		"kill-all":      `^kill-all: nodes 0, 1, 2: started from a snapshot$`,
+		"raft-snapshot": `^raft-snapshot: nodes 0, 1, 2: started from a snapshot$`,
+		"pause":         `^pause: node \d: caught up by a snapshot of the leader$`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			g := NewWithT(t)
+
+			run := simulate(t, threeNodes, shipped(t, name))
+
+			g.Expect(run.Exit).To(Equal(reports.ExitExpected), console(run))
+			g.Expect(detailsOfTopic(run, snapshotsSeen)).To(ConsistOf(MatchRegexp(seen)))
+			g.Expect(detailsOfTopic(run, snapshotsNotSeen)).To(BeEmpty())
+
+			faults := run.Timelines[0].Overview.Faults
+			g.Expect(faults).To(HaveLen(1), "a snapshot is no fault")
+			g.Expect(faults[0].To - faults[0].From).To(BeNumerically("<=", 50))
+		})
+	}
+}
+
+func TestAWrongSnapshotFailsTheDefaultScenarios(t *testing.T) {
+	testenv.Long(t)
+
+	type mutant struct {
+		scenario, invariant, codes string
+		mutation                   behaviour.Mutation
+	}
+	omits := func(scenario string, data behaviour.StoredData, name string) mutant {
+		return mutant{scenario, name, invariant.Lost, behaviour.Mutation{SnapshotOmits: data}}
+	}
+
+	always := mutant{
+		"pause", "persistent-instances", invariant.Resurrected, behaviour.Mutation{SnapshotKeepsRemoved: behaviour.StoredPersistentInstances},
+	}
+	others := []mutant{
+		omits("restart", behaviour.StoredPersistentInstances, "persistent-instances"),
+		omits("restart", behaviour.StoredInstanceMetadata, "metadata"),
+		omits("kill-all", behaviour.StoredServices, "metadata"),
+		omits("kill-all", behaviour.StoredNamespaces, "namespaces"),
+		omits("kill-all", behaviour.StoredPermissions, "accounts"),
+		omits("pause", behaviour.StoredConfigs, "configurations"),
+	}
+
+	for _, m := range append(testenv.Some(t, others, 1), always) {
+		t.Run(m.scenario+" "+string(m.mutation.SnapshotOmits+m.mutation.SnapshotKeepsRemoved), func(t *testing.T) {
+			t.Parallel()
+			servers := threeNodes
+			servers.Defect = func(b *behaviour.Behaviour) { b.Mutation = m.mutation }
+
+			expectVerdict(t, simulate(t, servers, shipped(t, m.scenario)), m.invariant, reports.Fail, m.codes)
+		})
+	}
+}
+
+// filteringSnapshots returns servers that count the requests for snapshots, and answer them with a failure unless that is nil.
+func filteringSnapshots(requests *atomic.Int32, failure *refserver.Failure) inprocess.Options {
+	filter := func(r refserver.IncomingRequest) *refserver.Failure {
+		if !strings.HasSuffix(r.Operation, "/ops/raft") {
+			return nil
+		}
+
+		requests.Add(1)
+		return failure
+	}
+
+	servers := threeNodes
+	servers.Servers = func() []refserver.Option { return []refserver.Option{refserver.WithRequestFilter(filter)} }
+	return servers
+}
+
+// unobserved is a cluster that does not show which snapshots its nodes load.
+type unobserved struct{ cluster.Cluster }
+
+func TestASnapshotThatWasNotSeenIsNotReported(t *testing.T) {
+	testenv.Long(t)
+
+	for name, c := range map[string]struct {
+		answer       *refserver.Failure
+		isUnobserved bool
+		says         string
+	}{
+		"no API":      {answer: &refserver.Failure{Status: http.StatusNotFound, Message: "no route"}, says: "a snapshot was left out"},
+		"no effect":   {answer: &refserver.Failure{Status: http.StatusOK, Message: `{"code":200}`}, says: "no start from a snapshot was seen"},
+		"not visible": {isUnobserved: true, says: "this target does not show a start from a snapshot"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			g := NewWithT(t)
+
+			run := simulate(t, filteringSnapshots(new(atomic.Int32), c.answer), shipped(t, "restart"), func(o *chaos.Options) {
+				if c.isUnobserved {
+					o.Cluster = unobserved{o.Cluster}
+				}
+			})
+
+			g.Expect(run.Exit).To(Equal(reports.ExitExpected), console(run))
+			g.Expect(detailsOfTopic(run, snapshotsSeen)).To(BeEmpty())
+			g.Expect(console(run)).To(ContainSubstring("Recovery from a Raft snapshot was left out or not seen"))
+			g.Expect(detailsOfTopic(run, snapshotsNotSeen)).To(ConsistOf(ContainSubstring(c.says)))
+		})
+	}
+}
+
+// withoutFaults is a cluster whose owner has allowed no faults.
+type withoutFaults struct{ cluster.Cluster }
+
+func (withoutFaults) CanInject(cluster.Fault) error { return http.ErrNotSupported }
+
+func TestAClusterThatMayNotBeDamagedGetsNoSnapshotStep(t *testing.T) {
+	testenv.Long(t)
+	t.Setenv("XDG_CACHE_HOME", t.TempDir()) // for the undo log
+	g := NewWithT(t)
+
+	var requests atomic.Int32
+	var beforeCleanUp int32
+	s := scenario.Scenario{Name: "mine", Steps: []scenario.Step{{Fault: cluster.RaftSnapshot, Nodes: "all"}}}
+	run := simulate(t, filteringSnapshots(&requests, nil), s, func(o *chaos.Options) {
+		o.Cluster = withoutFaults{o.Cluster}
+		o.Cluster.Nodes()[0].Undo = undo.NewLog("snapshots")
+		o.Notify = func(string) { beforeCleanUp = requests.Load() } // the clean-up has a snapshot of its own
+	})
+
+	g.Expect(beforeCleanUp).To(BeZero())
+	g.Expect(detailsOfTopic(run, snapshotsNotSeen)).To(ConsistOf(ContainSubstring("--disposable")))
+}
+
+func TestSnapshotsAddNoTimeAndNoKindOfFault(t *testing.T) {
+	g := NewWithT(t)
+	steps := shipped(t, "pause").Steps
+
+	faults, length, err := scenario.Plan(steps, 3)
+
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(faults).To(HaveLen(1))
+	g.Expect(length).To(Equal(45 * time.Second))
+	g.Expect(scenario.Kinds(steps)).To(ConsistOf(cluster.Pause))
+}
