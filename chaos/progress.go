@@ -66,7 +66,8 @@ func (r *runner) finish() (isSound bool) {
 			v.Failed = append(v.Failed, name)
 		default:
 			v.Known = append(v.Known, name)
-			isOnlyInCache := c.Code == invariant.NotNotified // the database has the item, and no later scenario reads it
+			// The storage has the item, and no later scenario reads it.
+			isOnlyInCache := c.Code == invariant.NotNotified || c.Code == invariant.HiddenAfterSnapshot
 			hasLostData = hasLostData || (isLoss(c) && !isOnlyInCache)
 		}
 	}

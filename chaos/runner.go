@@ -109,8 +109,8 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 		return engine.Untestable("%w", err)
 	}
 	defer r.workload.Close()
-	recordLoads := r.prepareSnapshots(ctx)
-	defer recordLoads()
+	finishSnapshots := r.prepareSnapshots(ctx)
+	defer finishSnapshots()
 	workload.Sleep(ctx, baseline)
 	r.measure(ctx)
 	defer r.measure(ctx)

@@ -14,8 +14,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// prepareSnapshots does nothing for a scenario without snapshots. The result records which snapshots the nodes have loaded since.
-func (r *runner) prepareSnapshots(ctx context.Context) (recordLoads func()) {
+// prepareSnapshots does nothing for a scenario without snapshots. Call its result at the end, while the clients still run.
+func (r *runner) prepareSnapshots(ctx context.Context) (finish func()) {
 	steps := r.scenario.Steps
 	if !scenario.Has(steps, cluster.RaftSnapshot) && !slices.Contains(r.scenario.Workload, workload.RaftSnapshot) {
 		return func() {}
@@ -26,6 +26,15 @@ func (r *runner) prepareSnapshots(ctx context.Context) (recordLoads func()) {
 		r.workload.AddSpareInstances(ctx)
 	}
 
+	recordLoads := r.observeLoads()
+	return func() {
+		recordLoads()
+		r.workload.RefreshHiddenUpdate(ctx)
+	}
+}
+
+// observeLoads returns the function that records which snapshots the nodes have loaded since.
+func (r *runner) observeLoads() (record func()) {
 	observer, observes := r.Cluster.(cluster.SnapshotObserver)
 	if !observes {
 		return func() {}

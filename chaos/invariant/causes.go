@@ -34,6 +34,9 @@ const (
 	HiddenAfterStart = "hidden-after-start"
 	// HiddenAfterErase means that a node which has started without its data lacks earlier writes or a whole service, which the others serve.
 	HiddenAfterErase = "hidden-after-erase"
+	// HiddenAfterSnapshot means that a node which has started from a Raft snapshot has listed an instance without the update of an
+	// operator, and has shown that update again later.
+	HiddenAfterSnapshot = "hidden-after-snapshot"
 	// MissingDuringChange means that a single read over v3 has not found a configuration that was changed shortly before.
 	MissingDuringChange = "missing-during-change"
 )
@@ -42,7 +45,7 @@ const (
 func Causes() []string {
 	return []string{
 		LoserServed, NotForwarded, HandoverGap, CopyNotRepaired, EmptyAfterStart, BecameEphemeral, UnhealthyAfterStart, NotNotified,
-		HiddenAfterStart, HiddenAfterErase, MissingDuringChange,
+		HiddenAfterStart, HiddenAfterErase, HiddenAfterSnapshot, MissingDuringChange,
 	}
 }
 
@@ -194,6 +197,19 @@ func isHiddenAfterErase(e examination, a history.Anomaly) bool {
 	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
 		isSinceStart := f.Start <= read.Start && read.Start <= f.End+e.Recovery
 		return f.Kind == cluster.Erase && f.Has(read.Node) && w.Start <= f.Start && isSinceStart
+	})
+}
+
+// isHiddenAfterSnapshot does not explain an update that stays away, because the snapshot may really lack it.
+func isHiddenAfterSnapshot(e examination, a history.Anomaly) bool {
+	read := a.First()
+	listsInstance := bytes.Contains(read.Answer.Data, []byte("/instance/list")) && bytes.Contains(read.Answer.Data, []byte(a.Key))
+	if a.Symptom != history.Missing || a.Lasting || read.Write == nil || !listsInstance {
+		return false
+	}
+	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
+		isSinceStart := f.Start <= read.End && read.Start <= f.End+e.Recovery
+		return e.RestartsAfterSnapshot(f, read.Node) && read.Write.Start <= f.Start && isSinceStart
 	})
 }
 

@@ -77,6 +77,26 @@ func hiddenAtErasedNode(s script) {
 	s.shows(2, 21, 100, Absent)
 }
 
+func hiddenAfterSnapshot(s script) {
+	s.set(1, "a")
+	s.add(reports.KindMark, EventSnapshot, 8, 9, Snapshot{Node: 2, Groups: []string{"group"}})
+	s.fault(cluster.Kill, 10, 20, "killed", 1, 2)
+	s.shows(1, 2, 9, "a")
+	s.shows(2, 2, 9, "a")
+	s.listsWithoutUpdate(2, 21, 70)
+	s.shows(2, 71, 71, "a")
+}
+
+func (s script) listsWithoutUpdate(node, from, to int) {
+	for at := from; at <= to; at++ {
+		s.add(reports.KindSample, "", at, at, struct {
+			Operation
+			URL  string `json:"url"`
+			Body string `json:"body"`
+		}{Operation{Subject: Subject{Kind: s.kind, Name: "data"}, Node: node}, "/nacos/v1/ns/instance/list", `{"hosts":[{"ip":"key"}]}`})
+	}
+}
+
 func forgottenService(s script) {
 	hiddenAtErasedNode(s)
 	s.set(101, "b")
@@ -166,6 +186,13 @@ func TestACauseHidesNoOtherViolation(t *testing.T) {
 		"a node that has kept its data lacks the metadata too": {"metadata", Metadata, hiddenAtErasedNode, func(s script) {
 			s.shows(1, 101, 101, Absent)
 		}, invariant.HiddenAfterErase, invariant.Lost},
+		"a node without a snapshot hides the update too": {"metadata", Metadata, hiddenAfterSnapshot, func(s script) {
+			s.listsWithoutUpdate(1, 21, 70)
+			s.shows(1, 71, 71, "a")
+		}, invariant.HiddenAfterSnapshot, "missing"},
+		"the hidden update stays away": {"metadata", Metadata, hiddenAfterSnapshot, func(s script) {
+			s.listsWithoutUpdate(2, 72, 100)
+		}, invariant.HiddenAfterSnapshot, invariant.Lost},
 		"the erased node knows the service, and loses a later write": {"persistent-instances", PersistentInstances, forgottenService, func(s script) {
 			s.shows(2, 131, 131, "b")
 			s.shows(2, 132, 160, Absent)

@@ -17,6 +17,7 @@ type example struct {
 	others      []history.Entry
 	fault       history.Fault
 	anomaly     history.Anomaly
+	snapshots   []history.Snapshot
 	isUpgrade   bool
 }
 
@@ -46,7 +47,7 @@ func exampleWith(edits ...edit) (examination, history.Anomaly) {
 	x.anomaly.Operations = []history.Wrong{{Entry: x.read, Since: x.write.End, Write: &x.write}}
 	h := &history.History{
 		Nodes: 3, IsUpgrade: x.isUpgrade, Writes: []history.Entry{x.write}, Reads: append([]history.Entry{x.read}, x.others...),
-		Faults: []history.Fault{x.fault}, Anomalies: []history.Anomaly{x.anomaly},
+		Faults: []history.Fault{x.fault}, Anomalies: []history.Anomaly{x.anomaly}, Snapshots: x.snapshots,
 	}
 
 	return examination{h, LimitsOf("2.5"), []history.Kind{history.HTTPInstances}}, x.anomaly
@@ -97,6 +98,12 @@ func nobodyShowsIt(x *example)  { x.others = nil }
 func slowInjection(x *example)  { x.fault.Injected = time.Second }
 func uncertain(x *example)      { x.fault.Certain = false }
 func inUpgrade(x *example)      { x.isUpgrade = true }
+
+func snapshotAt(node int, second time.Duration, groups ...string) edit {
+	return func(x *example) {
+		x.snapshots = []history.Snapshot{{Node: node, Groups: groups, End: second * time.Second}}
+	}
+}
 
 func inSet(x *example) {
 	x.write.InSet = true
@@ -150,6 +157,14 @@ var conditions = map[string]struct {
 		holds: isHiddenAfterErase, given: []edit{fault(cluster.Erase), showsOtherItem},
 		still: []edit{writeAt(10), readAt(50)},
 		not:   []edit{writeAt(11), readAt(9), readAt(51), faultOn(1), fault(cluster.Kill), showsOldValue, secondLacksIt},
+	},
+	HiddenAfterSnapshot: {
+		holds: isHiddenAfterSnapshot, given: []edit{snapshotAt(2, 10, "group"), answer("/instance/list key")},
+		still: []edit{writeAt(10), readAt(10), readAt(50), fault(cluster.Stop)},
+		not: []edit{
+			writeAt(11), readAt(9), readAt(51), lasting, symptom(history.Stale), faultOn(1), fault(cluster.Pause), fault(cluster.Erase),
+			snapshotAt(1, 10, "group"), snapshotAt(2, 11, "group"), snapshotAt(2, 10), answer("/instance/list"), answer("/ns/service key"),
+		},
 	},
 	"a forgotten service": {
 		holds: isHiddenAfterErase, given: []edit{fault(cluster.Erase), writeAt(11)},

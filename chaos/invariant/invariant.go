@@ -149,7 +149,8 @@ func All() []Invariant {
 			Name: "metadata", Level: reports.Must, Tier: "core",
 			Description: "Every node keeps what operators have set for services and instances.",
 			Violation:   "A node loses what operators have set for services or instances",
-			Kinds:       only(history.Metadata), rule: keepsDurableData().explaining(HiddenAfterErase, isHiddenAfterErase),
+			Kinds:       only(history.Metadata),
+			rule:        keepsDurableData().explaining(HiddenAfterErase, isHiddenAfterErase).explaining(HiddenAfterSnapshot, isHiddenAfterSnapshot),
 		},
 		{
 			Name: "namespaces", Level: reports.Must, Tier: "core",

@@ -12,7 +12,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // WriteSnapshots asks the nodes for a snapshot of each Raft group, and records their answers. A node that refuses changes no verdict.
@@ -96,4 +98,34 @@ func (w *Workload) RemoveSpareInstance(ctx context.Context, node int) {
 	i := w.spares[0]
 	w.spares = w.spares[1:]
 	w.writeInstance(ctx, w.nodes[node], i, history.Absent, deregister(i))
+}
+
+// RefreshHiddenUpdate changes the service of PersistentMetadata if a node lists its instance without the operator's update. Nacos
+// then computes that list again. So the last reads tell an outdated list from a snapshot that has lost the update.
+func (w *Workload) RefreshHiddenUpdate(ctx context.Context) {
+	s := w.service("operated")
+	if w.ReadOnly || w.lacks(fixtures.InstanceMetadata, fixtures.PersistentInstances) {
+		return
+	}
+
+	_, weight := w.weights()
+	list := inV1AndV3(func(v *api.Version) api.Request { return v.ListInstances(s) })
+	hidesUpdate := func(n *node) bool {
+		hosts := hostsOf(n.send(ctx, requestTime, list).Body)
+		return len(hosts) > 0 && !slices.ContainsFunc(hosts, func(h host) bool { return h.Weight == weight })
+	}
+	if !slices.ContainsFunc(w.nodes, hidesUpdate) {
+		return
+	}
+
+	w.note("A node listed an instance without the update of an operator, so the run added an instance to that service at its end.")
+	i := w.newPersistent(s, 0)
+	w.removeAtEnd("a persistent instance", deregister(i), stays)
+
+	poll.Until(ctx, optionalTime, retryDelay, func() bool {
+		return w.nodes[0].send(context.WithoutCancel(ctx), durableTime, register(i)).outcome == history.OK
+	})
+	poll.Until(ctx, optionalTime, retryDelay, func() bool { return !slices.ContainsFunc(w.nodes, hidesUpdate) })
+
+	Sleep(ctx, 2*w.durablePeriod()) // until each node has been read again
 }

@@ -251,14 +251,15 @@ requirements:
     variants: [persistent, ephemeral]
     defects:
       - id: update-hidden-after-restart
-        versions: ["2.5"]
+        versions: [2.0..3.3.0-SNAPSHOT]
         fixUnknown: true
         simulatedIn: []
         effect: >-
           A node that starts from a Raft snapshot can list a persistent instance without the weight and metadata that an operator has set,
           until its service changes.
         workaround: The values are still stored, and need no rollback. Repair the lists after each start of a node.
-        sources: [measured on 2.5.1]
+        chaos: [{invariant: metadata, code: hidden-after-snapshot}]
+        sources: [measured on 2.5.1, NamingMetadataManager.loadInstanceMetadataSnapshot is the same from 2.0.0 to the snapshot of 3.3]
     sources:
       - nacos 2.5.1 naming/core/v2/metadata/InstanceMetadataProcessor.java:88
       - measured on 2.3.2 and 3.1.0
