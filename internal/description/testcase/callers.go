@@ -52,8 +52,13 @@ func (l *Line) callerCases(r *description.Route) (all []*Case) {
 	return all
 }
 
-// FormToSend returns the case with the reads of its effect if the server may get those, and otherwise the case itself.
+// FormToSend returns the case as this server gets it: with the reads of its effect if the server may get those, and without a race
+// against a health check.
 func (d *Deployment) FormToSend(c *Case) *Case {
+	if d.HasWays && c.mayRegisterProbedInstance() { // an earlier baseline is compared by its own requests
+		return c.withUnhealthyInstance()
+	}
+
 	e := c.WithEffect
 	if e == nil || !d.CanGet(e) {
 		return c

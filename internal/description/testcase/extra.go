@@ -49,6 +49,21 @@ func (c *Case) SpoilsOwnReads() bool {
 	return c.SpoilsLists() && slices.Contains(c.Route.Reads, "list-subscribers")
 }
 
+// mayRegisterProbedInstance reports whether a registration has a malformed value for ephemeral, which a server can read as false.
+// Nacos probes such an instance after 2 s, which is also how long a repeated case waits before its reads.
+func (c *Case) mayRegisterProbedInstance() bool {
+	value, isVaried := c.ForRequest["ephemeral"]
+	isRegistration := c.Route.Name == "register" && c.Route.API != description.GRPC
+	return c.Origin == Extra && isRegistration && isVaried && value != description.Absent
+}
+
+// withUnhealthyInstance returns a copy of a registration whose reads show the same before and after a failed probe.
+func (c *Case) withUnhealthyInstance() *Case {
+	unhealthy := *c
+	unhealthy.ForRequestAndReads = c.ForRequestAndReads.And(description.Variables{"healthy": "false"})
+	return &unhealthy
+}
+
 // repetitions returns the same write again, or a read after each change of its data.
 func (l *Line) repetitions(base *Case) (all []*Case) {
 	r := base.Route

@@ -342,7 +342,7 @@ func (a *Attempt) attemptOnce(ctx context.Context, c *testcase.Case, record func
 		if c.Risk == testcase.SpoilsServer && c.Route.Needs == "" { // a blank name spoils the lists of its namespace
 			own.Variables["space"] = own.Variables["id"]
 		}
-		own.write(ctx, c)
+		own.write(ctx, sent)
 	case c.State == "":
 		own.Variables["space"] = own.Variables["id"] // a namespace without data
 		own.read(ctx, c)
