@@ -49,6 +49,11 @@ func confirm(ctx context.Context, o Options, log *reports.Log) {
 		return
 	}
 
+	// The old build is a control only if both servers have the same past, and the steps above have used them differently.
+	if c.oldSide != nil {
+		c.stopServers()
+	}
+
 	// A changed answer or a new failure counts only if the new build shows it again, and the old build does not.
 	// A replay can bring a change back, and the list may then have further suspects.
 	for hasNews := true; hasNews; {
@@ -75,7 +80,16 @@ func newConfirmation(o Options, log *reports.Log) *confirmation {
 	}
 
 	c.suspects = suspect.NewList(log.Header.Baseline, c.oldSide != nil)
+	c.suspects.RunsAlone = newSchedule(log).runsAlone
 	return c
+}
+
+// stopServers makes the next round start each build again.
+func (c *confirmation) stopServers() {
+	c.newSide.close()
+	if c.oldSide != nil {
+		c.oldSide.close()
+	}
 }
 
 // finish stops the servers, and adds their problems and their remaining data to the log.

@@ -67,10 +67,7 @@ func (c *confirmation) replayEarlierRequests(ctx context.Context) (hasReplayed b
 		replay, afterwards := main.replayFor(round)
 		c.announce(replay, "to see whether earlier requests cause a suspected change")
 
-		c.newSide.close()
-		if c.oldSide != nil {
-			c.oldSide.close()
-		}
+		c.stopServers()
 		onNew, onOld := onBoth(ctx, c.newSide, c.oldSide, func(s *side) repetition { return s.replay(ctx, replay, afterwards) })
 
 		c.suspects.CountReplay(c.judge(round, onNew), c.judge(round, onOld))
@@ -132,14 +129,19 @@ func newSchedule(log *reports.Log) schedule {
 // canAskAgain is true for a written scenario that leaves the first server as it is. The further servers have ended with their scenarios.
 func (s schedule) canAskAgain(check string) bool {
 	t := s[check].scenario
-	return t.Server == "" && t.Area != sweep.Area && !engine.Class(t.Class).ChangesWholeTarget()
+	return t.Server == "" && t.Area != sweep.Area && !s.runsAlone(check)
+}
+
+// runsAlone is true for a scenario that changes the whole server.
+func (s schedule) runsAlone(check string) bool {
+	return engine.Class(s[check].scenario.Class).ChangesWholeTarget()
 }
 
 // placeOf returns the server of a check. A scenario that changes the whole server has a place of its own, because it would damage both
 // builds before the other suspects run.
 func (s schedule) placeOf(check string) string {
 	t := s[check].scenario
-	if engine.Class(t.Class).ChangesWholeTarget() {
+	if s.runsAlone(check) {
 		return t.Server + "/" + t.ID
 	}
 	return t.Server

@@ -23,6 +23,8 @@ type key struct{ check, testCase, cause string }
 type List struct {
 	// LossCodes are the reason codes of the failures that are cleared only if the old build shows them too.
 	LossCodes []string
+	// RunsAlone reports whether the repetitions of a check must follow the others. It may be nil.
+	RunsAlone func(check string) bool
 
 	baseline *reports.Baseline
 	hasBase  bool
@@ -40,7 +42,7 @@ func NewList(baseline *reports.Baseline, hasBase bool) *List {
 func (l *List) Next(run *reports.Run) Round {
 	var waiting []*suspect
 	for _, entry := range l.entriesOf(run) {
-		waiting = append(waiting, toRepeat(entry)...)
+		waiting = append(waiting, l.toRepeat(entry)...)
 	}
 
 	// All suspects get their first round before any gets its second, so that each has the same number of repetitions.
@@ -116,16 +118,15 @@ func (l *List) add(s *suspect) *suspect {
 }
 
 // toRepeat returns the suspects of an entry that need a further round. A sample can confirm an entry, but only all can clear it.
-func toRepeat(entry []*suspect) (chosen []*suspect) {
+func (l *List) toRepeat(entry []*suspect) (chosen []*suspect) {
 	if slices.ContainsFunc(entry, func(s *suspect) bool { return s.Decision == reports.DecisionChanged }) {
 		return nil
 	}
 
-	// The first suspects are the quickest to repeat.
 	sample := lists.Filter(entry, func(s *suspect) bool { return s.kind == entry[0].kind && !s.isIntermittent() })
 	wasSampled := slices.ContainsFunc(entry, func(s *suspect) bool { return s.isSampled })
 	if len(sample) > 0 && !wasSampled {
-		chosen = sample[:min(sampleSize, len(sample))]
+		chosen = l.quickest(sample)
 	} else {
 		chosen = entry
 	}
@@ -134,6 +135,16 @@ func toRepeat(entry []*suspect) (chosen []*suspect) {
 		s.isSampled = true
 	}
 	return lists.Filter(chosen, func(s *suspect) bool { return s.Decision == Open })
+}
+
+// quickest returns the first suspects, which are the easiest to repeat. One that runs alone would make the whole round many times as
+// long, so it is chosen only for lack of others.
+func (l *List) quickest(suspects []*suspect) []*suspect {
+	sideBySide := lists.Filter(suspects, func(s *suspect) bool { return l.RunsAlone == nil || !l.RunsAlone(s.Check) })
+	if len(sideBySide) > 0 {
+		suspects = sideBySide
+	}
+	return suspects[:min(sampleSize, len(suspects))]
 }
 
 // Count decides about the suspects of the last round. It gets the results of their checks on each build, once for each recording.

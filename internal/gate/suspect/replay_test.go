@@ -82,3 +82,17 @@ func TestAReplayHasEnoughAttemptsToTellTheBuildsApart(t *testing.T) {
 		NewWithT(t).Expect(l.Decided()).To(ConsistOf(HaveField("Decision", decision)), "%v", failures)
 	}
 }
+
+func TestASampleHasAScenarioThatRunsAloneOnlyForLackOfOthers(t *testing.T) {
+	l := NewList(&reports.Baseline{}, true)
+	l.RunsAlone = func(check string) bool { return check == "alone" }
+	of := func(check string) *suspect { return &suspect{Suspect: reports.Suspect{Check: check}} }
+
+	g := NewWithT(t)
+	entry := []*suspect{of("alone"), of("shared")}
+	g.Expect(l.toRepeat(entry)).To(Equal(entry[1:]))
+
+	entry[1].Decision = reports.DecisionNotReproduced
+	g.Expect(l.toRepeat(entry)).To(Equal(entry[:1]), "only all suspects clear an entry")
+	g.Expect(l.toRepeat([]*suspect{of("alone")})).To(HaveLen(1))
+}
