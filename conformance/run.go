@@ -16,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/suites/auth"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/gate/suspect"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/session/ways"
@@ -79,6 +80,8 @@ type Options struct {
 	isControl bool
 	// ways are those of the main run. They are nil until it has found them.
 	ways *runWays
+	// widespread has the changes that many routes have shown in the main run. It is empty in that run.
+	widespread []gate.Replacement
 }
 
 // Plan returns what Run will do. It fails if the selection matches nothing. It reads from the server which writes would harm it.
@@ -237,17 +240,24 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 	log, err := engine.Run(client.WithQueues(ctx), engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
 		Expectations: expectations, Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
-		Doubt: o.Source.Target().Interruption, Confirm: confirmerFor(plainCtx, given), RestartAfterCrash: restarterFor(ctx, o, env),
+		Doubt: o.Source.Target().Interruption, Confirm: confirmerFor(plainCtx, given, generated), RestartAfterCrash: restarterFor(ctx, o, env),
 	})
 	return log, plan, err
 }
 
 // confirmerFor returns the function for engine.Session.Confirm. Its context lacks the values for the servers of the main run.
-func confirmerFor(ctx context.Context, o Options) func(*reports.Log) {
+// The sweep may be nil.
+func confirmerFor(ctx context.Context, o Options, generated *sweep.Sweep) func(*reports.Log) {
 	if o.round != nil || o.isControl || (o.Keep == nil && o.Baseline == nil && !o.repeatsForFile()) {
 		return nil
 	}
-	return func(log *reports.Log) { confirm(ctx, o, log) }
+
+	return func(log *reports.Log) {
+		if generated != nil {
+			o.widespread = generated.Widespread()
+		}
+		confirm(ctx, o, log)
+	}
 }
 
 // environment provides the servers of a source to scenarios.

@@ -8,6 +8,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -34,6 +35,7 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 	if o.round != nil {
 		options.Round = &sweep.Round{Cases: o.round.Cases, Times: o.round.Times, IsReplay: o.round.IsReplay}
 	}
+	options.Widespread = slices.Concat(o.widespread, acceptedEverywhere(o.Accepted))
 	options.TriesBothOrders = o.WritesExpectations && o.Baseline == nil
 	options.Subject = subjectOf(o, d, options.IsCluster)
 	options.Answers, options.Baseline = baselinesOf(o, d)
@@ -56,6 +58,15 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 		options.NoStorage = noStorage
 	}
 	return sweep.New(options)
+}
+
+func acceptedEverywhere(accepted []reports.Acceptance) (all []gate.Replacement) {
+	for _, a := range accepted {
+		if a.Everywhere != (gate.Replacement{}) {
+			all = append(all, a.Everywhere)
+		}
+	}
+	return all
 }
 
 // subjectOf says which recordings hold for the server of a run.

@@ -29,9 +29,17 @@ import (
 
 // keep sends the cases of some checks to a reference server, and returns their answers and how they differ from a baseline.
 func keep(t *testing.T, old *baseline.File, serve func(description.Request, send.Transport) send.Response, checks ...string) (*baseline.File, []reports.Difference) {
+	return keepInRound(t, Round{}, old, serve, checks...)
+}
+
+// keepInRound is keep for a run that repeats suspects.
+func keepInRound(
+	t *testing.T, round Round, old *baseline.File, serve func(description.Request, send.Transport) send.Response, checks ...string,
+) (*baseline.File, []reports.Difference) {
 	s := fullSweep("2.5")
 	s.options.Answers = baseline.New()
 	s.oracle.Baseline = old
+	s.oracle.Round = round
 	s.intercept = func(next send.Transport) send.Transport {
 		return func(r description.Request) send.Response { return serve(r, next) }
 	}
@@ -40,6 +48,7 @@ func keep(t *testing.T, old *baseline.File, serve func(description.Request, send
 	for _, check := range checks {
 		cases = append(cases, s.casesOf(check)...)
 	}
+	cases = slices.DeleteFunc(cases, s.oracle.IsLeftOut)
 
 	var differences []reports.Difference
 	synctest.Test(t, func(t *testing.T) {

@@ -21,6 +21,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 	"github.com/nacos-tck/nacos-tck/internal/mutants"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
@@ -34,6 +35,8 @@ type agingServer struct {
 	uptime, latency time.Duration
 	// change may replace an answer, at a time since the start of the test.
 	change func(route string, age time.Duration, answer *send.Response)
+	// widespread has the changes that the other scenarios have found.
+	widespread []gate.Replacement
 }
 
 func (server agingServer) run(t *testing.T, check string, old *baseline.File) (_ *baseline.File, result reports.BaselineComparison) {
@@ -41,6 +44,7 @@ func (server agingServer) run(t *testing.T, check string, old *baseline.File) (_
 	s.deployment.HasConsole = false
 	s.options.Answers = baseline.New()
 	s.oracle.Baseline = old
+	s.oracle.AssumeWidespread(server.widespread)
 	s.planned = map[string]bool{check: true}
 
 	var began time.Time

@@ -20,6 +20,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 	"github.com/nacos-tck/nacos-tck/internal/gate/routes"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -89,6 +90,8 @@ type Options struct {
 	ToolVersion string
 	// Round limits some checks to their suspects, and repeats those. It needs Baseline. It is nil in a main run.
 	Round *Round
+	// Widespread has the changes that many routes are known to share: from the main run, or from the accepted changes.
+	Widespread []gate.Replacement
 	// TriesBothOrders is for a run that must see each failure that a race can have by its order.
 	TriesBothOrders bool
 }
@@ -130,6 +133,7 @@ func newSweep(o Options, standard *judge.Standard) *Sweep {
 	}
 
 	oracle := &judge.Oracle{Standard: standard, Baseline: o.Baseline, Deployment: d, ToolVersion: o.ToolVersion}
+	oracle.AssumeWidespread(o.Widespread)
 	if o.Round != nil {
 		oracle.Round = *o.Round
 	}
@@ -140,6 +144,9 @@ func newSweep(o Options, standard *judge.Standard) *Sweep {
 	s.inputs = sync.OnceValue(s.newInputCases)
 	return s
 }
+
+// Widespread returns the changes that many routes have shown so far, with those of the options.
+func (s *Sweep) Widespread() []gate.Replacement { return s.oracle.Widespread() }
 
 func (s *Sweep) newRun(target *fixtures.Target) *send.Run {
 	r := send.NewRun(target, s.deployment, s.oracle, s.options.Answers)

@@ -61,10 +61,13 @@ func (c Change) Detail() string {
 
 func (c Change) isAt(other Change) bool { return c.Answer == other.Answer && c.Path == other.Path }
 
+// IsSame reports whether two changes of a case have the same new value at the same place.
+func (c Change) IsSame(other Change) bool { return c.isAt(other) && c.New == other.New }
+
 // explains reports whether a property that varies is the reason for a change. Two statuses explain no third status, and no content.
 func (c Change) explains(other Change) bool {
 	if c.Kind == OfStatus {
-		return c.isAt(other) && c.New == other.New
+		return c.IsSame(other)
 	}
 	return c.Answer == other.Answer && general(c.Path) == general(other.Path)
 }

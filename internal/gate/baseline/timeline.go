@@ -48,26 +48,55 @@ func (t Timeline) Reaches(age time.Duration) bool {
 }
 
 // EndsAlike reports whether a timeline ends as the baseline does, or one of them ends with an earlier answer of the other.
-func (f *File) EndsAlike(old Case, now Timeline) bool {
-	return f.endsWith(old, now, func(changes []Change) bool { return len(changes) == 0 })
+// Those two answers may differ in the tolerated changes, which it returns.
+func (f *File) EndsAlike(old Case, now Timeline, isTolerated func(Change) bool) (tolerated []TimedChange, isAlike bool) {
+	isOther := func(c Change) bool { return !isTolerated(c) }
+	return f.endsWith(old, now, func(changes []Change) bool { return !slices.ContainsFunc(changes, isOther) })
 }
 
 // HasSameData reports whether a timeline and its changes differ from the baseline at most in the form of the answers, such as a header.
 func (f *File) HasSameData(old Case, now Timeline, changes []TimedChange) bool {
 	areOfForm := func(all []Change) bool { return len(all) == 0 || len(Replacements(all)) > 0 }
 	isOfData := func(timed TimedChange) bool { return !areOfForm([]Change{timed.Change}) }
-	return !slices.ContainsFunc(changes, isOfData) && f.endsWith(old, now, areOfForm)
-}
-
-func (f *File) endsWith(old Case, now Timeline, areAllowed func([]Change) bool) bool {
-	if len(now.Spans) == 0 {
+	if slices.ContainsFunc(changes, isOfData) {
 		return false
 	}
 
-	isOldEnd := func(s Span) bool { return areAllowed(withoutChance(f.Changes(old, []Attempt{{Answer: s.Answer}}))) }
-	isNewEnd := func(s Span) bool { return areAllowed(f.betweenSpans(s, now.Spans[len(now.Spans)-1])) }
-	hasNewEnd := func(t Timeline) bool { return slices.ContainsFunc(t.Spans, isNewEnd) }
-	return slices.ContainsFunc(now.Spans, isOldEnd) || slices.ContainsFunc(old.Timelines, hasNewEnd)
+	_, hasSameEnd := f.endsWith(old, now, areOfForm)
+	return hasSameEnd
+}
+
+// endsWith compares the end of each run with all answers of the other run. It returns the fewest changes that are allowed.
+func (f *File) endsWith(old Case, now Timeline, areAllowed func([]Change) bool) (fewest []TimedChange, exists bool) {
+	if len(now.Spans) == 0 {
+		return nil, false
+	}
+
+	consider := func(changes []Change, s Span) {
+		if areAllowed(changes) && (!exists || len(changes) < len(fewest)) {
+			fewest = atAge(changes, s.From)
+			exists = true
+		}
+	}
+
+	for _, s := range now.Spans {
+		consider(withoutChance(f.Changes(old, []Attempt{{Answer: s.Answer}})), s)
+	}
+
+	end := now.Spans[len(now.Spans)-1]
+	for _, t := range old.Timelines {
+		for _, s := range t.Spans {
+			consider(f.betweenSpans(s, end), end)
+		}
+	}
+	return fewest, exists
+}
+
+func atAge(changes []Change, age time.Duration) (all []TimedChange) {
+	for _, c := range changes {
+		all = append(all, TimedChange{c, age})
+	}
+	return all
 }
 
 // ChangesOverTime returns what a timeline answers differently than all timelines of the baseline.
@@ -99,9 +128,7 @@ func (f *File) betweenTimelines(old, now Timeline) (all []TimedChange) {
 				continue
 			}
 
-			for _, c := range f.betweenSpans(before, after) {
-				all = append(all, TimedChange{c, age})
-			}
+			all = append(all, atAge(f.betweenSpans(before, after), age)...)
 		}
 	}
 	return all

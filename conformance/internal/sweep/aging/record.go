@@ -110,6 +110,15 @@ func closeGroups(r *send.Run, groups []oldGroup) {
 	r.CloseClients()
 }
 
+// noteChanges finds the widespread changes in a run that has no other cases.
+func noteChanges(oracle *judge.Oracle, groups []oldGroup) {
+	for _, g := range groups {
+		for stage := range g.item.Stages {
+			oracle.NoteAgedChanges(g.stage(stage))
+		}
+	}
+}
+
 // recordGroups keeps the answers, and writes the events for each check.
 func recordGroups(ctx context.Context, r *send.Run, groups []oldGroup, rec *engine.Recorder) {
 	if ctx.Err() != nil {
@@ -121,6 +130,10 @@ func recordGroups(ctx context.Context, r *send.Run, groups []oldGroup, rec *engi
 		for _, c := range g.copies {
 			rec.Fact(g.item.Check(), judge.AgedEvent{Doubt: c.doubt})
 		}
+	}
+
+	if r.Oracle.Baseline != nil {
+		noteChanges(r.Oracle, groups)
 	}
 
 	for _, item := range Items() {
@@ -137,7 +150,7 @@ func recordGroups(ctx context.Context, r *send.Run, groups []oldGroup, rec *engi
 			for stage := range item.Stages {
 				aged := g.stage(stage)
 				aged.ShouldBeKept = r.Oracle.HasSameCases()
-				aged.Compare(r.Oracle.Baseline, &result)
+				aged.Compare(r.Oracle.Baseline, r.Oracle.IsWidespread, &result)
 			}
 		}
 		rec.Fact(judge.ComparedEvent(item.Check()), result)

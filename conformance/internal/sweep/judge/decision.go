@@ -5,6 +5,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/description/view"
 	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 )
 
 // AttemptResult has the facts of an attempt that a decision needs.
@@ -32,6 +33,7 @@ type AttemptResult struct {
 }
 
 func (r AttemptResult) isAsExpected() bool { return !r.Differs }
+func (r AttemptResult) hasOwnChange() bool { return r.Differs && !r.IsWidespread }
 func (r AttemptResult) isIncomplete() bool { return !r.Whole.IsComplete() }
 func (r AttemptResult) hasError() bool     { return r.Whole.HasError() }
 
@@ -59,7 +61,8 @@ func DecideCompared(file *baseline.File, old baseline.Case, attempts []AttemptRe
 	}
 
 	last := attempts[len(attempts)-1]
-	hasOwnChange := slices.ContainsFunc(attempts, func(a AttemptResult) bool { return a.Differs && !a.IsWidespread })
+	hasOwnChange := slices.ContainsFunc(attempts, AttemptResult.hasOwnChange)
+	widespread := lists.Filter(attempts, func(a AttemptResult) bool { return a.IsWidespread })
 
 	switch {
 	// The server must be asked again after the other cases, also if an earlier attempt was right: one of them may have damaged it since.
@@ -67,8 +70,8 @@ func DecideCompared(file *baseline.File, old baseline.Case, attempts []AttemptRe
 		return Decision{NeedsAttempt: true}
 	case slices.ContainsFunc(attempts, AttemptResult.isAsExpected):
 		return Decision{Answers: old.Attempts}
-	case last.IsWidespread:
-		return Decision{Answers: []baseline.Attempt{last.Whole}}
+	case len(widespread) > 0:
+		return Decision{Answers: []baseline.Attempt{widespread[len(widespread)-1].Whole}}
 	case len(attempts) <= Repetitions:
 		return Decision{NeedsAttempt: true}
 	}

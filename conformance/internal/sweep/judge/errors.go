@@ -95,7 +95,7 @@ func (res *Results) hasLostWrite(c *testcase.Case) bool {
 		hasWorked := func(a AttemptResult) bool {
 			hasEffect := a.Whole.Answer.Outcome == compare.Accepted && !a.ShowsNoEffect && !a.hasError()
 			hasSameData := slices.EqualFunc(a.Before, lost.Before, view.Answer.ShowsSameData)
-			return hasEffect && hasSameData && (!isCompared || !lost.Differs || res.differsMore(old, lost, a))
+			return hasEffect && hasSameData && (!isCompared || !lost.hasOwnChange() || res.differsMore(old, lost, a))
 		}
 		hasWaited := !lost.MayBeLate || !isCompared
 		if lost.ShowsNoEffect && hasWaited && !lost.hasError() && slices.ContainsFunc(attempts, hasWorked) {
@@ -110,6 +110,6 @@ func (res *Results) hasLostWrite(c *testcase.Case) bool {
 func (res *Results) differsMore(old baseline.Case, a, other AttemptResult) bool {
 	shared := res.oracle.Baseline.Changes(old, []baseline.Attempt{other.Whole})
 	return slices.ContainsFunc(res.oracle.Baseline.Changes(old, []baseline.Attempt{a.Whole}), func(own baseline.Change) bool {
-		return !slices.ContainsFunc(shared, func(c baseline.Change) bool { return c.Answer == own.Answer && c.Path == own.Path && c.New == own.New })
+		return !slices.ContainsFunc(shared, own.IsSame)
 	})
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
 	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -38,8 +39,11 @@ type AgedCase struct {
 
 // Compare adds the cases of a stage to a result. Differences count if all copies have some with the same cause. They need not be in
 // the same case, because chance decides which twin suffers from an incomplete key.
-func (s AgedStage) Compare(file *baseline.File, result *reports.BaselineComparison) {
+//
+// A widespread change is a difference too, but it plays no part in whether a case is decided.
+func (s AgedStage) Compare(file *baseline.File, isWidespread func(baseline.Change) bool, result *reports.BaselineComparison) {
 	byCopy := make([][]reports.Difference, len(s.Copies))
+	ownByCopy := make([][]reports.Difference, len(s.Copies))
 	hasDoubt := slices.ContainsFunc(s.Copies, func(c StageResult) bool { return c.Doubt != "" })
 	var unlike, undecided, inOtherForm int
 
@@ -55,15 +59,15 @@ func (s AgedStage) Compare(file *baseline.File, result *reports.BaselineComparis
 
 		var isAlike, hasChanges, hasOtherForm bool
 		for n, c := range s.Copies {
-			timeline := c.Timelines[i]
-			changes := file.ChangesOverTime(old, timeline)
-			lacksEnd := read.IsWatched && !timeline.Reaches(s.MustReach)
-			isAlike = isAlike || (len(changes) == 0 && !lacksEnd && file.EndsAlike(old, timeline))
-			hasOtherForm = hasOtherForm || (!lacksEnd && file.HasSameData(old, timeline, changes))
-			if c.Doubt == "" {
-				hasChanges = hasChanges || len(changes) > 0
-				byCopy[n] = append(byCopy[n], s.differences(file, c, read, changes)...)
-			}
+			found := compareTimeline(file, old, c.Timelines[i], c.Doubt != "", isWidespread)
+			lacksEnd := read.IsWatched && !c.Timelines[i].Reaches(s.MustReach)
+
+			isAlike = isAlike || (found.isAlike && !lacksEnd)
+			hasOtherForm = hasOtherForm || (found.hasSameData && !lacksEnd)
+			hasChanges = hasChanges || len(found.own) > 0
+
+			byCopy[n] = append(byCopy[n], s.differences(file, c, read, found.changes)...)
+			ownByCopy[n] = append(ownByCopy[n], s.differences(file, c, read, found.own)...)
 		}
 
 		switch {
@@ -82,10 +86,9 @@ func (s AgedStage) Compare(file *baseline.File, result *reports.BaselineComparis
 		}
 	}
 
-	confirmed := withCommonCause(byCopy)
-	result.Differences = append(result.Differences, confirmed...)
+	result.Differences = append(result.Differences, withCommonCause(byCopy)...)
 
-	switch {
+	switch confirmed := withCommonCause(ownByCopy); {
 	case slices.ContainsFunc(confirmed, func(d reports.Difference) bool { return len(d.Replacements) == 0 }):
 		result.Compared += unlike + undecided
 	case len(confirmed) > 0: // a new header, which the user may have accepted, explains no missing answer and no other data
@@ -94,6 +97,32 @@ func (s AgedStage) Compare(file *baseline.File, result *reports.BaselineComparis
 	default:
 		result.Undecided += undecided // the other reads are too rare to doubt a check, and count as not compared
 	}
+}
+
+// comparedTimeline is what one copy shows about a case.
+type comparedTimeline struct {
+	// changes are what the copy proves. own has the part of them that is not widespread.
+	changes, own []baseline.TimedChange
+	// isAlike is true if the answers differ from the baseline at most in widespread changes, and hasSameData at most in their form.
+	isAlike, hasSameData bool
+}
+
+// compareTimeline takes a widespread change from any answer, because no late job explains such a change. So a short stage, a rare read
+// and a copy with a doubt can all show it.
+func compareTimeline(file *baseline.File, old baseline.Case, now baseline.Timeline, hasDoubt bool, isWidespread func(baseline.Change) bool) comparedTimeline {
+	changes := file.ChangesOverTime(old, now)
+	own := lists.Filter(changes, func(timed baseline.TimedChange) bool { return !isWidespread(timed.Change) })
+	atEnd, endsAlike := file.EndsAlike(old, now, isWidespread)
+
+	found := comparedTimeline{changes: changes, own: own, isAlike: len(own) == 0 && endsAlike, hasSameData: file.HasSameData(old, now, changes)}
+	if hasDoubt {
+		found.changes = lists.Filter(changes, func(timed baseline.TimedChange) bool { return isWidespread(timed.Change) })
+		found.own = nil
+	}
+	if len(found.changes) == 0 {
+		found.changes = atEnd
+	}
+	return found
 }
 
 // withCommonCause returns the differences of the first copy whose causes all copies have. Only the first of a cause keeps its set-up.

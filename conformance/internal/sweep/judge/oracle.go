@@ -94,6 +94,19 @@ func (o *Oracle) EffectDiffers(c *testcase.Case, observed view.Observation, whol
 	})
 }
 
+// KeepsAllChanges reports whether later reads still have each change of the earlier reads, so that the wait has mended nothing.
+// It is false for a case that the baseline lacks.
+func (o *Oracle) KeepsAllChanges(c *testcase.Case, earlier, later baseline.Attempt) bool {
+	old, isCompared := o.InBaseline(c)
+	if !isCompared {
+		return false
+	}
+
+	remaining := o.Baseline.Changes(old, []baseline.Attempt{later})
+	isGone := func(change baseline.Change) bool { return !slices.ContainsFunc(remaining, change.IsSame) }
+	return !slices.ContainsFunc(o.Baseline.Changes(old, []baseline.Attempt{earlier}), isGone)
+}
+
 // InBaseline returns the answers of the baseline, and false if it has none for the same requests.
 func (o *Oracle) InBaseline(c *testcase.Case) (old baseline.Case, exists bool) {
 	if o.Baseline == nil || !c.HasWholeAnswers() {

@@ -121,7 +121,7 @@ func TestARenamedPropertyKeepsItsValueOverTime(t *testing.T) {
 	for late, expected := range map[string]string{`"load":3`: "load", `"load":1`: "", `"other":3`: ""} {
 		now := StageResult{Timelines: []baseline.Timeline{timeline(`"load":2`, `"load":3`, late)}}
 		var result reports.BaselineComparison
-		AgedStage{Cases: []AgedCase{{ID: "edited"}}, Copies: []StageResult{now}}.Compare(file, &result)
+		AgedStage{Cases: []AgedCase{{ID: "edited"}}, Copies: []StageResult{now}}.Compare(file, isNeverWidespread, &result)
 
 		NewWithT(t).Expect(result.Differences).To(ContainElement(lossOf("weight", expected)), late)
 	}

@@ -17,6 +17,8 @@ import (
 type widespread struct {
 	mu     sync.Mutex
 	routes map[gate.Replacement][]string
+	// known has the changes with enough routes, and those that were known before the run.
+	known []gate.Replacement
 }
 
 // note counts the routes of the changes of an attempt. The reads of an effect do not count, because they can be early.
@@ -29,8 +31,13 @@ func (w *widespread) note(changes []baseline.Change) {
 	}
 	for _, c := range changes {
 		r, exists := replacementOf(c)
-		if exists && c.Answer == 0 && !slices.Contains(w.routes[r], c.After.Route) {
-			w.routes[r] = append(w.routes[r], c.After.Route)
+		if !exists || c.Answer > 0 || slices.Contains(w.known, r) || slices.Contains(w.routes[r], c.After.Route) {
+			continue
+		}
+
+		w.routes[r] = append(w.routes[r], c.After.Route)
+		if len(w.routes[r]) == gate.ManyRoutes {
+			w.known = append(w.known, r)
 		}
 	}
 }
@@ -40,15 +47,56 @@ func (w *widespread) has(c baseline.Change) bool {
 
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return exists && len(w.routes[r]) >= gate.ManyRoutes
+	return exists && slices.Contains(w.known, r)
 }
 
-// replacementOf takes all values of Content-Type for one change, because each kind of body has its own.
+// anyContentType takes all values of Content-Type for one change, because each kind of body has its own.
+var anyContentType = gate.Replacement{Property: gate.ContentType}
+
 func replacementOf(c baseline.Change) (_ gate.Replacement, exists bool) {
 	if c.Path == gate.ContentType {
-		return gate.Replacement{Property: c.Path}, true
+		return anyContentType, true
 	}
 	return c.Replacement()
+}
+
+// AssumeWidespread adds changes that are known before the run. A narrow run has too few routes to find them again.
+func (o *Oracle) AssumeWidespread(known []gate.Replacement) {
+	o.widespread.mu.Lock()
+	defer o.widespread.mu.Unlock()
+
+	for _, r := range known {
+		if r.Property == gate.ContentType {
+			r = anyContentType
+		}
+		o.widespread.known = append(o.widespread.known, r)
+	}
+}
+
+// Widespread returns the widespread changes so far, for AssumeWidespread in a later run.
+func (o *Oracle) Widespread() []gate.Replacement {
+	o.widespread.mu.Lock()
+	defer o.widespread.mu.Unlock()
+	return slices.Clone(o.widespread.known)
+}
+
+// IsWidespread reports whether many routes are known to share a change.
+func (o *Oracle) IsWidespread(c baseline.Change) bool { return o.widespread.has(c) }
+
+// NoteAgedChanges is NoteChanges for a stage of old data. A copy with a doubt proves no change.
+func (o *Oracle) NoteAgedChanges(s AgedStage) {
+	for i, read := range s.Cases {
+		old := o.Baseline.Cases[read.ID]
+		for _, c := range s.Copies {
+			if old.Steps != s.Steps || c.Doubt != "" {
+				continue
+			}
+
+			for _, timed := range o.Baseline.ChangesOverTime(old, c.Timelines[i]) {
+				o.widespread.note([]baseline.Change{timed.Change})
+			}
+		}
+	}
 }
 
 // NoteChanges must get each attempt that differs, before HasOnlyWidespreadChanges does.
@@ -62,7 +110,8 @@ func (o *Oracle) NoteChanges(c *testcase.Case, whole baseline.Attempt) {
 // It is false for a case that needs further attempts to show which values vary: for the next baseline, or for an accepted value.
 func (o *Oracle) HasOnlyWidespreadChanges(c *testcase.Case, whole baseline.Attempt) bool {
 	old, isCompared := o.InBaseline(c)
-	if !isCompared || len(old.Attempts) > 1 || o.Baseline.HasAcceptedChange(c.ID()) {
+	mustShowVariation := len(old.Attempts) > 1 && o.Round.Times == 0 // the repetition of suspects keeps no answers
+	if !isCompared || mustShowVariation || o.Baseline.HasAcceptedChange(c.ID()) {
 		return false
 	}
 

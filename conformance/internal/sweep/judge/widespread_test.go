@@ -49,6 +49,24 @@ func TestARunStopsWaitingOnlyForAWidespreadChange(t *testing.T) {
 	g.Expect(DecideCompared(oracle.Baseline, baseline.Case{}, once).Answers).To(ConsistOf(common))
 }
 
+func isNeverWidespread(baseline.Change) bool { return false }
+
+func TestAWidespreadHeaderIsReportedInAStageThatIsShorterThanItsTolerance(t *testing.T) {
+	timeline := func(header string) []baseline.Timeline {
+		a := baseline.Answer{Status: 200, Outcome: compare.Accepted, Header: map[string]string{"Content-Type": header}}
+		return []baseline.Timeline{{Spans: []baseline.Span{{Answer: a, Until: 40 * time.Second}}, Tolerance: 17 * time.Second}}
+	}
+	old := timeline("old")
+	oracle := &Oracle{Baseline: baseline.New()}
+	oracle.Baseline.Add("read", baseline.Case{Attempts: []baseline.Attempt{old[0].End()}, Timelines: old})
+	oracle.AssumeWidespread([]gate.Replacement{{Property: gate.ContentType, From: `"old"`, To: `"new"`}})
+
+	var result reports.BaselineComparison
+	stage := AgedStage{Cases: []AgedCase{{ID: "read", IsWatched: true}}, Copies: []StageResult{{Timelines: timeline("new")}}}
+	stage.Compare(oracle.Baseline, oracle.IsWidespread, &result)
+	NewWithT(t).Expect(result).To(And(HaveField("Differences", HaveLen(1)), HaveField("Compared", 1), HaveField("Undecided", 0)))
+}
+
 func TestANewHeaderDecidesNoOtherDoubtAboutOldData(t *testing.T) {
 	timeline := func(header string) []baseline.Timeline {
 		a := baseline.Answer{Status: 200, Outcome: compare.Accepted, Header: map[string]string{"Content-Type": header}}
@@ -64,7 +82,7 @@ func TestANewHeaderDecidesNoOtherDoubtAboutOldData(t *testing.T) {
 	for mustReach, undecided := range map[time.Duration]int{time.Minute: 0, time.Hour: 1} {
 		stage := AgedStage{MustReach: mustReach, Cases: []AgedCase{{ID: "read", IsWatched: true}}, Copies: []StageResult{{Timelines: timeline("new")}}}
 		var result reports.BaselineComparison
-		stage.Compare(file, &result)
+		stage.Compare(file, isNeverWidespread, &result)
 		NewWithT(t).Expect(result).To(And(HaveField("Differences", HaveLen(1)), HaveField("Undecided", undecided)))
 	}
 }

@@ -6,12 +6,14 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
 	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 )
 
 // WholeReader returns the reader for the whole answer to a request.
@@ -115,6 +117,10 @@ func (col *Collector) keepDecided(cases []*testcase.Case) {
 	}
 }
 
+// betweenHalves delays the second half of the repetitions. Attempts that begin together also read together, so one pause of a server
+// would show in all of them, and confirm a suspect.
+const betweenHalves = 2500 * time.Millisecond
+
 // sendSuspects makes the same number of attempts at each suspect among the cases, whatever the answers are.
 func (col *Collector) sendSuspects(ctx context.Context, cases []*testcase.Case) {
 	suspects := slices.DeleteFunc(slices.Clone(cases), func(c *testcase.Case) bool { return !col.run.Oracle.IsSuspect(c) })
@@ -128,7 +134,11 @@ func (col *Collector) sendSuspects(ctx context.Context, cases []*testcase.Case) 
 	}
 
 	var rounds sync.WaitGroup
-	for range times {
+	for i := range times {
+		if i > 0 && i == times/2 && len(suspects) > 0 {
+			poll.Sleep(ctx, betweenHalves)
+		}
+
 		rounds.Go(func() { col.run.Round(ctx, suspects, LongWaits, col.keepAnd(col.count)) })
 	}
 	rounds.Wait()

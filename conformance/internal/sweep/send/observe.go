@@ -168,8 +168,10 @@ func (a *Attempt) awaitLateEffect(ctx context.Context, c *testcase.Case) {
 		poll.Sleep(ctx, time.Second)
 		a.readEffect(ctx, c)
 
-		// A read of expired data can prove the effect, but no further difference.
-		if a.hasOutlivedData() && a.effectDiffers(c) {
+		// A later read can prove the effect, but no further difference: the data may have expired, and a build that does not differ is
+		// never read so late.
+		isExpired := a.hasOutlivedData() && a.effectDiffers(c)
+		if isExpired || a.run.Oracle.KeepsAllChanges(c, whole, a.Whole) {
 			a.Observed = observed
 			a.Whole = whole
 		}
