@@ -15,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
@@ -50,7 +51,7 @@ func TestNodesRecoverFromSnapshots(t *testing.T) {
 
 			run := simulate(t, threeNodes, shipped(t, name))
 
-			g.Expect(run.Exit).To(Equal(reports.ExitExpected), console(run))
+			g.Expect(run.Exit).To(Equal(reports.ExitExpected), "%s", console(run))
 			g.Expect(detailsOfTopic(run, snapshotsSeen)).To(ConsistOf(MatchRegexp(seen)))
 			g.Expect(detailsOfTopic(run, snapshotsNotSeen)).To(BeEmpty())
 
@@ -136,7 +137,7 @@ func TestASnapshotThatWasNotSeenIsNotReported(t *testing.T) {
 				}
 			})
 
-			g.Expect(run.Exit).To(Equal(reports.ExitExpected), console(run))
+			g.Expect(run.Exit).To(Equal(reports.ExitExpected), "%s", console(run))
 			g.Expect(detailsOfTopic(run, snapshotsSeen)).To(BeEmpty())
 			g.Expect(console(run)).To(ContainSubstring("Recovery from a Raft snapshot was left out or not seen"))
 			g.Expect(detailsOfTopic(run, snapshotsNotSeen)).To(ConsistOf(ContainSubstring(c.says)))
@@ -177,4 +178,30 @@ func TestSnapshotsAddNoTimeAndNoKindOfFault(t *testing.T) {
 	g.Expect(faults).To(HaveLen(1))
 	g.Expect(length).To(Equal(45 * time.Second))
 	g.Expect(scenario.Kinds(steps)).To(ConsistOf(cluster.Pause))
+}
+
+func TestANodeOfEveryLineCatchesUpByASnapshot(t *testing.T) {
+	testenv.Long(t)
+	testenv.Repetitive(t)
+
+	for _, line := range testenv.Some(t, release.Lines(), 1) {
+		t.Run(line, func(t *testing.T) {
+			t.Parallel()
+			g := NewWithT(t)
+
+			run := simulate(t, inprocess.Options{Nodes: 3, Line: line}, shipped(t, "pause"))
+
+			g.Expect(run.Exit).To(Equal(reports.ExitExpected), "%s", console(run))
+			g.Expect(detailsOfTopic(run, snapshotsSeen)).To(ConsistOf(ContainSubstring("caught up by a snapshot")))
+		})
+	}
+}
+
+func TestTheDefaultScenariosAskNacos1ForNoSnapshot(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+
+	run := simulate(t, inprocess.Options{Nodes: 3, Line: "1.4"}, shipped(t, "restart"), asRelease("1.4.8"))
+
+	NewWithT(t).Expect(detailsOfTopic(run, snapshotsNotSeen)).To(ConsistOf(ContainSubstring("ask Nacos 1.x for none")))
 }
