@@ -1,7 +1,9 @@
 package chaos_test
 
 import (
+	"fmt"
 	"net/http"
+	"net/url"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -204,4 +206,47 @@ func TestTheDefaultScenariosAskNacos1ForNoSnapshot(t *testing.T) {
 	run := simulate(t, inprocess.Options{Nodes: 3, Line: "1.4"}, shipped(t, "restart"), asRelease("1.4.8"))
 
 	NewWithT(t).Expect(detailsOfTopic(run, snapshotsNotSeen)).To(ConsistOf(ContainSubstring("ask Nacos 1.x for none")))
+}
+
+// outdatedList makes nodes list the instance of the service "operated" as it was registered, until that service gets another instance.
+type outdatedList struct {
+	isOutdated atomic.Bool
+	firstIP    atomic.Pointer[string]
+}
+
+func (l *outdatedList) filter(r refserver.IncomingRequest) *refserver.Failure {
+	query, _ := url.ParseQuery(r.Query)
+	if !strings.HasSuffix(query.Get("serviceName"), "-operated") {
+		return nil
+	}
+
+	switch {
+	case strings.HasPrefix(r.Operation, "POST "):
+		l.firstIP.CompareAndSwap(nil, new(query.Get("ip")))
+		l.isOutdated.Store(false)
+	case strings.HasSuffix(r.Operation, "/instance/list") && l.isOutdated.Load():
+		list := fmt.Sprintf(`{"hosts":[{"ip":%q,"port":9,"weight":2.5}]}`, *l.firstIP.Load())
+		return &refserver.Failure{Status: http.StatusOK, Message: list}
+	}
+	return nil
+}
+
+func TestAnUpdateThatAReleaseOnlyHidesIsAKnownDefect(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+
+	var list outdatedList
+	servers := threeNodes
+	servers.Servers = func() []refserver.Option { return []refserver.Option{refserver.WithRequestFilter(list.filter)} }
+
+	run := simulate(t, servers, shipped(t, "kill-all"), asRelease("2.5.1"), func(o *chaos.Options) {
+		o.Notify = func(line string) {
+			if strings.Contains(line, "watching") {
+				list.isOutdated.Store(true)
+			}
+		}
+	})
+
+	expectVerdict(t, run, "metadata", reports.Fail, invariant.HiddenAfterSnapshot)
+	NewWithT(t).Expect(run.Exit).To(Equal(reports.ExitExpected), "%s", console(run))
 }
