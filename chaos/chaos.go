@@ -153,7 +153,7 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 	}
 	o.announce(plan.Record())
 	excuses, statements := o.excuses(plan.Record())
-	*o.gate = gate{checks: plan.Record().Checks, expectations: slices.Concat(o.Expectations, excuses)}
+	*o.gate = gate{checks: plan.Record().Checks, expectations: slices.Concat(o.Expectations, excuses, o.newReadBack(plan.Record()))}
 	o.Header.Statements = slices.Concat(o.Header.Statements, statements)
 	o.Header.Line = o.line()
 	o.Header.Start = time.Now()

@@ -5,6 +5,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -21,7 +22,7 @@ import (
 
 var threeNodes = inprocess.Options{Nodes: 3, Line: "2.5"}
 
-// simulate runs a scenario in virtual time, without the strict invariants unless a change adds them.
+// simulate runs a scenario in virtual time, without the strict invariants and the read-back unless a change adds them.
 func simulate(t *testing.T, servers inprocess.Options, s scenario.Scenario, changes ...func(*chaos.Options)) (run *reports.Run) {
 	t.Helper()
 	var err error
@@ -29,6 +30,7 @@ func simulate(t *testing.T, servers inprocess.Options, s scenario.Scenario, chan
 		ctx := context.WithoutCancel(t.Context())
 		o := chaos.Options{Scenarios: []scenario.Scenario{s}, Period: chaos.ExplorePeriod}
 		o.All, o.Tiers, o.Header.Kind = true, []string{"core", "complete"}, reports.ChaosRun
+		o.Labels = "!" + chaos.LabelReadBack
 		if o.Cluster, err = inprocess.Start(ctx, servers); err != nil {
 			return
 		}
@@ -43,6 +45,8 @@ func simulate(t *testing.T, servers inprocess.Options, s scenario.Scenario, chan
 	}
 	return run
 }
+
+func withReadBack(o *chaos.Options) { o.Labels = "" }
 
 func shipped(t *testing.T, name string) scenario.Scenario {
 	t.Helper()
@@ -70,7 +74,7 @@ func TestAHealthyClusterPassesEveryScenario(t *testing.T) {
 	for _, s := range testenv.Some(t, scenarios, 3) {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
-			run := simulate(t, threeNodes, s)
+			run := simulate(t, threeNodes, s, withReadBack)
 			if needsProcesses := s.Optional && len(run.Timelines) == 0; !needsProcesses && (run.Exit != 0 || run.Summary.Verdicts[reports.Pass] < 14) {
 				t.Error(console(run))
 			}
@@ -90,7 +94,7 @@ func TestEveryLineAndSize(t *testing.T) {
 		servers := inprocess.Options{Nodes: cmp.Or(sizes[line], 3), Line: line}
 		t.Run(servers.Line, func(t *testing.T) {
 			t.Parallel()
-			run := simulate(t, servers, shipped(t, "kill-all"))
+			run := simulate(t, servers, shipped(t, "kill-all"), withReadBack)
 			if run.Exit != 0 || strings.Contains(console(run), "Not tested: ") {
 				t.Error(console(run))
 			}
@@ -123,7 +127,7 @@ func TestARecordingGivesTheSameResultsAgain(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	log, _ := reports.CreateLog(dir)
-	run := simulate(t, threeNodes, shipped(t, "kill-all"), strictly, func(o *chaos.Options) { o.Sink = log })
+	run := simulate(t, threeNodes, shipped(t, "kill-all"), strictly, withReadBack, func(o *chaos.Options) { o.Sink = log })
 	log.Close()
 	recording, err := reports.OpenRecording(filepath.Join(dir, reports.LogFile))
 	if err != nil {
@@ -134,7 +138,10 @@ func TestARecordingGivesTheSameResultsAgain(t *testing.T) {
 	if err != nil || console(again) != console(run) {
 		t.Errorf("expected\n%s\nfound %v\n%s", console(run), err, console(again))
 	}
-	if content, _ := os.ReadFile(filepath.Join(dir, reports.LogFile)); strings.Contains(string(content), "password") {
+
+	// A random password has 26 capitals and digits.
+	secret := regexp.MustCompile(`[A-Z2-7]{26}|\$2a\$`)
+	if content, _ := os.ReadFile(filepath.Join(dir, reports.LogFile)); secret.Match(content) {
 		t.Error("the log has a password or its hash")
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/description/readback"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -179,6 +180,6 @@ func (o Options) announce(plan reports.Plan) {
 	if o.Cluster != nil && o.Cluster.Nodes()[0].Undo != nil {
 		rows := workload.HistoryRows(o.size())
 		o.Notify(fmt.Sprintf("the servers keep up to %d rows of configuration history in that time, and up to %d for each further minute",
-			rows*(minutes+len(plan.Timelines)), rows))
+			rows*minutes+(rows+readback.MostHistoryRows)*len(plan.Timelines), rows))
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/timeline"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/internal/description/readback"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -27,6 +28,7 @@ func assemble(log *reports.Log) *reports.Run {
 
 	var snapshots snapshotFindings
 	var withoutMajority, replaced []string
+	var coverage readback.Coverage
 	for i := range run.Timelines {
 		t := &run.Timelines[i]
 		events := eventsOf(log, t.ID)
@@ -44,6 +46,9 @@ func assemble(log *reports.Log) *reports.Run {
 
 		addMissingParts(run, h)
 		snapshots.add(t.Area, h)
+		if h.ReadBack != nil {
+			coverage.Add(h.ReadBack)
+		}
 
 		record, err := upgrade.Decode(h, events)
 		if err == nil && (record.Start != nil || run.Kind == reports.UpgradeRun) {
@@ -67,6 +72,7 @@ func assemble(log *reports.Log) *reports.Run {
 		run.Statements = append(run.Statements, FailedStarts(replaced))
 	}
 	if run.Kind == reports.ChaosRun {
+		run.Statements = append(run.Statements, notCovered(&coverage, run.Seed)...)
 		run.Statements = append(run.Statements, missingPartsStatements(run)...)
 		run.Statements = append(run.Statements, baseStatements(run, log)...)
 		run.Statements = append(run.Statements, snapshots.statements()...)

@@ -103,6 +103,8 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 		options.PartsOfBaseline = r.partsOfBaseline(r.scenario.Name)
 	}
 
+	options.ReadBack = r.readBack()
+
 	r.workload, err = workload.Start(ctx, options, r.rec)
 	if err != nil {
 		r.notPrepared = err
@@ -112,6 +114,7 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 	finishSnapshots := r.prepareSnapshots(ctx)
 	defer finishSnapshots()
 	workload.Sleep(ctx, baseline)
+	r.workload.AwaitReadBack(ctx)
 	r.measure(ctx)
 	defer r.measure(ctx)
 	if err := faults(r.workload); err != nil {

@@ -25,10 +25,12 @@ func (o Options) Length(s scenario.Scenario) time.Duration {
 		length += max(invariant.Backoff(last.Fault, last.For.Value())-last.Then.Value(), 0)
 	}
 	observations := 1
+	beforeFaults := timeOfReadBack
 	if isUpgrade(s) {
 		observations = len(s.Steps)
+		beforeFaults = baseline
 	}
-	return baseline + length + time.Duration(observations)*invariant.LimitsOf(o.line()).Observation()
+	return beforeFaults + length + time.Duration(observations)*invariant.LimitsOf(o.line()).Observation()
 }
 
 // suite returns a scenario as an area of its own, with a check for each invariant.
@@ -78,6 +80,7 @@ func checksOf(scenario, line, obstacle string) (checks []engine.Check) {
 		requirement := "chaos." + i.Name
 		checks = append(checks, engine.Check{
 			ID: requirement + "." + scenario, Requirement: requirement, Scenarios: []string{timelineOf(scenario)}, WithFaults: true,
+			Labels: labelsOf(i),
 			Rule: engine.Rule{
 				Description: inWords(i.Description), Level: i.Level, Tier: i.Tier, Applies: obstacle == "", NotApplicableReason: obstacle,
 				Violation: inWords(i.Violation), Expected: inWords(i.Expected(limits)),

@@ -40,6 +40,9 @@ func (p *process) receive(from string, message any) (any, error) {
 	if asked, ok := message.(cluster.Load); ok {
 		return coreapi.LoadOf(asked.Address, loader{p}.Connections()), nil
 	}
+	if _, ok := message.(clientsOfMember); ok {
+		return p.ownClients(), nil
+	}
 	return p.member.Receive(from, message)
 }
 

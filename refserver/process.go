@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"github.com/nacos-tck/nacos-tck/refserver/internal/cluster"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/config"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/connector"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/grpcapi"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi"
@@ -64,6 +65,10 @@ func (s *Server) startProcess(st state) *process {
 		Snapshot:      p.snapshot,
 		Metrics:       func(w io.Writer) error { return s.writeMetrics(p, w) },
 		ConfigMetrics: p.configMetrics,
+
+		RemoteSubscriptions: func() []naming.Subscription { return p.remoteClients().Subscriptions },
+		RemoteListeners:     func() []config.ClientListener { return p.remoteClients().Listeners },
+
 		Intercept: func(next http.Handler) http.Handler {
 			return s.interceptHTTP(p, s.withStatusPage(st, rewrite.HTTP(s.b.Mutation, next)))
 		},
@@ -81,6 +86,7 @@ func (s *Server) startProcess(st state) *process {
 		p.registry.SetPusher(naming.Poller, p.udp)
 	}
 	if p.member != nil {
+		registerClientsOfMember()
 		p.leave = s.peers.Serve(cluster.Service{Receive: p.receive, HTTP: p.handler})
 	}
 	p.serve(s, "HTTP", s.httpListener(clientListener{s.http.Open(), s, HTTP}), p.http.Serve)

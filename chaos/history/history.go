@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/description/readback"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -54,6 +55,8 @@ type History struct {
 	MissingParts []MissingPart
 	// Anomalies are the periods in which reads were wrong or operations failed.
 	Anomalies []Anomaly
+	// ReadBack has the described writes and reads, or is nil.
+	ReadBack *readback.Recording
 	// IsUpgrade is true if the faults are the planned steps of an upgrade, with the restarts that may follow them.
 	IsUpgrade bool
 	// Offset is the time of the first event in the log, from which all times count.
@@ -119,7 +122,12 @@ func OnLastCluster(events []reports.Event) []reports.Event {
 // Decode returns the history in the events of a scenario.
 func Decode(events []reports.Event) (*History, error) {
 	events = OnLastCluster(events)
-	h := &History{}
+	described, err := readback.Decode(events)
+	if err != nil {
+		return nil, err
+	}
+
+	h := &History{ReadBack: described}
 	if len(events) > 0 {
 		h.Offset = events[0].Sent
 	}
@@ -155,6 +163,7 @@ func Decode(events []reports.Event) (*History, error) {
 
 func (h *History) add(entry Entry, lastRead map[series]Entry) (err error) {
 	switch e := entry.Event; {
+	case readback.IsOwn(e):
 	case e.Kind == reports.KindRequest:
 		entry.Operation = &Operation{}
 		err = json.Unmarshal(e.Data, entry.Operation)

@@ -46,6 +46,7 @@ func Causes() []string {
 	return []string{
 		LoserServed, NotForwarded, HandoverGap, CopyNotRepaired, EmptyAfterStart, BecameEphemeral, UnhealthyAfterStart, NotNotified,
 		HiddenAfterStart, HiddenAfterErase, HiddenAfterSnapshot, MissingDuringChange,
+		SwitchesNotLoaded, ExpiredEarly, BatchNotCopied, RemovalNotLoaded,
 	}
 }
 

@@ -47,6 +47,9 @@ func (i Invariant) checkRecorded(h *history.History, l Limits) Result {
 		reason := h.NotPrepared + "; this proves nothing, because " + Overload(h)
 		return Result{Verdict: reports.Inconclusive, Code: busy, Reason: reason, Obstacle: reports.ObstacleOverload}
 	}
+	if i.Name == ReadBack {
+		return e.checkReadBack()
+	}
 	if !slices.ContainsFunc(h.Reads, e.concerns) {
 		return Result{Verdict: reports.Inapplicable, Code: noData, Reason: "the scenario has no such data on this server"}
 	}

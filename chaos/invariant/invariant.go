@@ -214,6 +214,12 @@ func All() []Invariant {
 			rule:        beyondLimits(failingClient).explaining(BecameEphemeral, hasBecomeEphemeral),
 		},
 		{
+			Name: ReadBack, Level: reports.Must, Tier: "complete",
+			Description: "The node that has acknowledged a write shows it, and every node keeps giving the same answers to all described reads.",
+			Violation:   "A node does not show an acknowledged write, or answers a read unlike the other nodes",
+			rule:        rule{limited: true},
+		},
+		{
 			Name: "no-gaps", Level: reports.Should, Tier: "strict",
 			Description: "A live instance is never missing or unhealthy, not even for a moment.",
 			Violation:   "A live instance is missing or unhealthy for a moment",

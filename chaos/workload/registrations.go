@@ -7,6 +7,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -18,25 +19,51 @@ func (w *Workload) startRegistrations(ctx context.Context) {
 		return
 	}
 
-	s := w.service("registered")
-	w.removeAtEnd("a service", deleteService(s), expires)
-	for _, n := range w.nodes {
-		if w.has(fixtures.HTTPv1) {
+	if w.has(fixtures.HTTPv1) {
+		s := w.serviceOfRegistrations(history.HTTPInstances, "v1")
+		for _, n := range w.nodes {
 			i := w.newInstance(s, n.index+1)
 			w.removeAtEnd("an ephemeral instance", deregister(i), expires)
 			w.running.Go(func() { w.registerOverHTTP(ctx, n, i) })
 		}
-		if w.has(fixtures.GRPC) {
+	}
+
+	if w.has(fixtures.GRPC) {
+		s := w.serviceOfRegistrations(history.GRPCInstances, "grpc")
+		for _, n := range w.nodes {
 			i := w.newInstance(s, n.index)
 			w.running.Go(func() { w.registerOverGRPC(ctx, n, i) })
 		}
 	}
 }
 
+// serviceOfRegistrations returns a service that is read at the end. During a fault, its instances rightly expire with their nodes.
+func (w *Workload) serviceOfRegistrations(kind history.Kind, protocol string) api.Service {
+	s := w.service("registered-" + protocol)
+	w.removeAtEnd("a service", deleteService(s), expires)
+	w.readAtEnd = append(w.readAtEnd, item{Subject: subjectOfRegistrations(kind, protocol), read: w.listInstances(s)})
+	return s
+}
+
+// readRegistrations reads the instances of the registrations at every node.
+func (w *Workload) readRegistrations(ctx context.Context) {
+	for _, it := range w.readAtEnd {
+		for _, n := range w.nodes {
+			found, a := it.read(ctx, n)
+			if ctx.Err() == nil {
+				w.record(reports.KindSample, history.Operation{Subject: it.Subject, Items: found}, a)
+			}
+		}
+	}
+}
+
+func subjectOfRegistrations(kind history.Kind, protocol string) history.Subject {
+	return history.Subject{Kind: kind, Name: "registrations over " + protocol}
+}
+
 func registration(kind history.Kind, protocol string, n *node, i api.Instance) history.Operation {
 	return history.Operation{
-		Subject: history.Subject{Kind: kind, Name: "registrations over " + protocol},
-		Client:  fmt.Sprint(protocol, " registrations ", n.index), Key: i.Address(), Value: valueOf(i),
+		Subject: subjectOfRegistrations(kind, protocol), Client: fmt.Sprint(protocol, " registrations ", n.index), Key: i.Address(), Value: valueOf(i),
 	}
 }
 

@@ -223,8 +223,15 @@ func (w *Workload) writeItem(s *set, client, key, value string, a answer) histor
 }
 
 // ReadSets ends the additions, and reads all items at every node. If a node differs from what is expected, it reads them once more after
-// the time for replication, which tells a late item from a lost item.
+// the time for replication, which tells a late item from a lost item. The described reads go to every node at the same time.
 func (w *Workload) ReadSets(ctx context.Context, replication time.Duration) {
+	var readers sync.WaitGroup
+	defer readers.Wait()
+
+	readers.Go(func() { w.readRegistrations(ctx) })
+	if w.readBack != nil {
+		readers.Go(func() { w.readBack.ReadAfterFaults(ctx) })
+	}
 	if len(w.sets) == 0 {
 		return
 	}
@@ -232,7 +239,6 @@ func (w *Workload) ReadSets(ctx context.Context, replication time.Duration) {
 	w.stopAdding()
 	w.adding.Wait()
 
-	var readers sync.WaitGroup
 	for _, s := range w.sets {
 		readers.Go(func() {
 			isSettled := w.readSet(ctx, s)
@@ -241,7 +247,6 @@ func (w *Workload) ReadSets(ctx context.Context, replication time.Duration) {
 			}
 		})
 	}
-	readers.Wait()
 }
 
 // readSet reports whether all nodes have answered, and agree with the writes and with each other.

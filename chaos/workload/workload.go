@@ -15,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/description/readback"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/members/javahash"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
@@ -52,6 +53,8 @@ type Options struct {
 	Sets bool
 	// Probes registers an instance at each node again and again, and starts persistent instances that answer their health checks.
 	Probes bool
+	// ReadBack, unless nil, adds the described writes and reads.
+	ReadBack *ReadBack
 	// LeavesData is for nodes that end with the workload, so that removing the data would only cost time.
 	LeavesData bool
 	// ShortSetUp waits less for the first writes. It is for a cluster that has crashed in its start, and can be replaced.
@@ -73,6 +76,12 @@ type Workload struct {
 	missingParts []string
 	// closedParts have data that the server does not let this user write.
 	closedParts []string
+
+	// readBack is nil without Options.ReadBack.
+	readBack *readback.Run
+
+	// readAtEnd are the services of startRegistrations.
+	readAtEnd []item
 
 	sets []*set
 	// adding are the writers of the sets.
@@ -151,6 +160,7 @@ func Start(ctx context.Context, o Options, rec *engine.Recorder) (*Workload, err
 	w.startWriters(ctx)
 	w.startSets(ctx)
 	w.startRegistrations(ctx)
+	w.startReadBack(ctx)
 	return w, nil
 }
 
@@ -159,15 +169,22 @@ func (w *Workload) Disturbed() {
 	if !w.steady.Load() {
 		w.crash(errCrashed)
 	}
+	if w.readBack != nil {
+		w.readBack.FaultHasBegun()
+	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.disturbed = time.Now()
 }
 
-// Resume lets instances come and go after an upgrade from 1.x, and is like Disturbed.
+// Resume is Disturbed for the end of the last fault. After an upgrade from 1.x, it lets instances come and go again.
 func (w *Workload) Resume() {
 	w.steady.Store(false)
 	w.Disturbed()
+
+	if w.readBack != nil {
+		w.readBack.FaultsHaveEnded(w.ReadBack.Recovery, !w.ReadBack.MovesNodes)
+	}
 }
 
 // Close stops the clients and removes their data. What it cannot remove stays in the undo log of the first node.
@@ -177,6 +194,7 @@ func (w *Workload) Close() {
 	w.stop()
 	w.adding.Wait()
 	w.running.Wait()
+	w.closeReadBack()
 	for c := range w.connections {
 		c.Close()
 	}

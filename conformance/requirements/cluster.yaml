@@ -70,6 +70,46 @@ requirements:
     sources:
       - nacos 2.5.1 naming/consistency/ephemeral/distro/v2/DistroClientDataProcessor.java:139
 
+  - id: naming.cluster.same-answers
+    description: All nodes must give the same answers to the reads of the API, apart from their times and their own state.
+    violation: A node answers a read unlike the node that has stored the data
+    expected: the answers of the node that has acknowledged the write, 15 s after that write
+    variants: [all]
+    defects:
+      - id: switches-not-loaded
+        versions: [1.4..2.2]
+        only: [cluster]
+        simulatedIn: []
+        effect: A node that loads a Raft snapshot ignores the switches in it, and has their defaults again.
+        chaos: [{invariant: read-back, code: switches-not-loaded}]
+        workaround: Set the switches again after the start of a node.
+        sources: [alibaba/nacos#10694]
+      - id: empty-service-expires-early
+        versions: [2.0..2.3.1]
+        only: [cluster]
+        simulatedIn: []
+        effect: A node that starts from a Raft snapshot drops an empty service after 30 s, and not after a minute.
+        chaos: [{invariant: read-back, code: expired-early}]
+        sources: [alibaba/nacos#11838]
+      - id: batch-not-copied
+        versions: [2.1.1..2.3.0]
+        only: [cluster]
+        simulatedIn: []
+        effect: If a client registers a batch of instances in place of a single instance, the other nodes never get that batch.
+        chaos: [{invariant: read-back, code: batch-not-copied}]
+        workaround: Deregister the single instance first.
+        sources: [alibaba/nacos#11702]
+      - id: removal-not-loaded
+        versions: [2.0..2.2]
+        only: [cluster]
+        simulatedIn: []
+        effect: A node that catches up by a Raft snapshot keeps listing the persistent instances that were deregistered meanwhile.
+        chaos: [{invariant: read-back, code: removal-not-loaded}]
+        workaround: Restart that node.
+        sources: [alibaba/nacos#10468]
+    sources:
+      - measured on 2.5.1
+
   - id: naming.cluster.deregistration-replicated
     description: All nodes must remove an instance that has deregistered.
     violation: A deregistered instance stays listed on a node for too long
@@ -222,7 +262,7 @@ requirements:
         effect: >-
           After an update of a persistent service, a node that restarts can take the service for ephemeral, and then refuses its
           persistent instances. It depends on which of two Raft logs the node replays first.
-        chaos: [{invariant: availability, code: became-ephemeral}]
+        chaos: [{invariant: availability, code: became-ephemeral}, {invariant: read-back, code: became-ephemeral}]
         workaround: Restart the node that refuses persistent instances once more.
         sources: ["nacos 2.5.1 naming/core/v2/metadata/ServiceMetadataProcessor.java:127", measured on 2.5.1 and 3.2.2]
       - id: naming-hidden-after-data-loss
@@ -230,7 +270,7 @@ requirements:
         only: [cluster]
         simulatedIn: []
         effect: A node that starts with an empty data directory can lack the settings and persistent instances of a service, also after later writes.
-        chaos: [{invariant: metadata, code: hidden-after-erase}, {invariant: persistent-instances, code: hidden-after-erase}]
+        chaos: [{invariant: metadata, code: hidden-after-erase}, {invariant: persistent-instances, code: hidden-after-erase}, {invariant: read-back, code: hidden-after-erase}]
         sources: [measured on 1.4.8; not seen on 2.5.1 and 3.2.2]
     sources:
       - spec naming-persistent-cp-consistency §6
@@ -270,7 +310,7 @@ requirements:
         fixUnknown: true
         simulatedIn: []
         effect: If a node ends before it has told its peers of a changed configuration, they serve the old state for up to 6 hours.
-        chaos: [{invariant: configurations, code: not-notified}]
+        chaos: [{invariant: configurations, code: not-notified}, {invariant: read-back, code: not-notified}]
         sources: ["the source of 1.4.8 and 2.0.4, AsyncNotifyService"]
       - id: configurations-hidden-after-start
         versions: [2.5.1]
@@ -278,7 +318,7 @@ requirements:
         fixUnknown: true
         simulatedIn: []
         effect: When all nodes start together with many changes in the Raft log, the leader may not serve the newest configurations.
-        chaos: [{invariant: configurations, code: hidden-after-start}]
+        chaos: [{invariant: configurations, code: hidden-after-start}, {invariant: read-back, code: hidden-after-start}]
         sources: [measured on 2.5.1]
       - id: not-found-during-change
         versions: [3.0.0..3.2.2]

@@ -456,7 +456,7 @@ requirements:
         simulatedIn: []
         effect: If the first health check after a restart precedes the loading of the settings, persistent instances whose cluster has other health checks than TCP are listed as unhealthy for about 10 s, or for good if their cluster has no health check that could correct that.
         checks: [restart]
-        chaos: [{invariant: persistent-health, code: unhealthy-after-start}]
+        chaos: [{invariant: persistent-health, code: unhealthy-after-start}, {invariant: read-back, code: unhealthy-after-start}]
         workaround: Register such instances again.
         sources:
           - alibaba/nacos#15477

@@ -138,9 +138,49 @@ type Operation struct {
 	GivesUpAfter time.Duration `yaml:"givesUpAfter"`
 	// IsCounted is true for a read that the server later counts in the item, as a download. Other reads then get other items.
 	IsCounted bool `yaml:"isCounted"`
+	// FollowsOthers is true for a read whose answer a write to another item can change.
+	FollowsOthers bool `yaml:"followsOthers"`
+	// IsCostly is true if a request takes a server much processor time, so that no client should repeat it all the time.
+	IsCostly bool `yaml:"isCostly"`
+
+	// Effect is what a write does in its state.
+	Effect WriteEffect `yaml:"effect"`
+	// NoEffectIn is the range of the releases that acknowledge the write and do nothing, or is empty.
+	NoEffectIn string `yaml:"noEffectIn"`
+	// Kept are further cases, with an effect that lasts. Only the runs that keep data for a while send them.
+	Kept map[string]Situation `yaml:"kept"`
+	// IsEphemeral is true if the data lives only as long as its client, unless the step has ephemeral=false. Over gRPC that is as long as
+	// the connection. Over HTTP, the client must repeat the first of the Heartbeats that the server has.
+	IsEphemeral bool     `yaml:"isEphemeral"`
+	Heartbeats  []string `yaml:"heartbeats"`
+	// EmptyLifetime is how long a server keeps the service of the write at least, while the service has no instance.
+	EmptyLifetime time.Duration `yaml:"emptyLifetime"`
+	// InCluster, unless nil, has the form in which a change of the server reaches all nodes.
+	InCluster *InCluster `yaml:"inCluster"`
 
 	Area   *Area `yaml:"-"`
 	routes []*Route
+}
+
+// WriteEffect says what the reads of a write show after the write.
+type WriteEffect string
+
+const (
+	// Changes is the default: the write creates or changes an item.
+	Changes WriteEffect = ""
+	Deletes WriteEffect = "deletes"
+	// NoEffect is for a request that a server refuses, or that changes nothing.
+	NoEffect WriteEffect = "none"
+	// Temporary is for data that the server soon changes or removes by itself.
+	Temporary WriteEffect = "temporary"
+)
+
+// InCluster describes the writes of an operation that changes the server.
+type InCluster struct {
+	// Fields replace fixed fields of the routes.
+	Fields map[string]string `yaml:"fields"`
+	// Writes have the variables of each write. No client of a chaos run may depend on what they change.
+	Writes []string `yaml:"writes"`
 }
 
 // IsWrite reports whether the operation has an effect that reads show.
@@ -161,6 +201,8 @@ type Situation struct {
 	BuiltIn bool `yaml:"builtIn"`
 	// NoUndo is true if the undo of the operation would delete that item.
 	NoUndo bool `yaml:"noUndo"`
+	// Effect, if it is not empty, replaces the effect of the operation.
+	Effect WriteEffect `yaml:"effect"`
 }
 
 // Item is the main kind of data of an area.

@@ -9,7 +9,7 @@ import (
 // clusterMutants returns servers whose defects show only in a cluster.
 func clusterMutants() []Mutant {
 	const copies = "same-data deregistration-replicated connection-end-replicated unhealthy-replicated expiry-replicated remote-change-pushed"
-	const forwarding = "writes-at-any-node beats-at-any-node"
+	const forwarding = "writes-at-any-node beats-at-any-node same-answers"
 	return []Mutant{
 		mutant("cluster.members-down", "Members never report to each other, and stay DOWN.",
 			func(b *behaviour.Behaviour) {
@@ -30,14 +30,15 @@ func clusterMutants() []Mutant {
 			mayFail(copies, forwarding),
 		mutant("cluster.removals-not-synced", "Members keep their copies of instances that were removed.",
 			func(b *behaviour.Behaviour) { b.Cluster.SyncsRemovals = false }).
-			mustFail("never", "deregistration-replicated.{v1,v2,v3,grpc} connection-end-replicated.grpc expiry-replicated.statuses writes-at-any-node.deregister-v1"),
+			mustFail("never", "deregistration-replicated.{v1,v2,v3,grpc} connection-end-replicated.grpc expiry-replicated.statuses writes-at-any-node.deregister-v1").
+			mayFail("same-answers"),
 		mutant("cluster.attributes-not-synced", "Copies of instances lose their weight and metadata.",
 			func(b *behaviour.Behaviour) { b.Cluster.SyncsAttributes = false }).
-			mustFail("wrong-body", "same-data.{v1,v2,v3,grpc}"),
+			mustFail("wrong-body", "same-data.{v1,v2,v3,grpc} same-answers.all"),
 		mutant("cluster.writes-not-applied", "Durable writes of other members are applied only after an hour.",
 			func(b *behaviour.Behaviour) { b.Cluster.ApplyDelay = time.Hour }).
 			mustFail("missing", "same-data.persistent").
-			mayFail("persistent-replicated writes-in-order config-replicated remote-config-notified one-compare-and-set"),
+			mayFail("same-answers persistent-replicated writes-in-order config-replicated remote-config-notified one-compare-and-set"),
 		mutant("cluster.remote-changes-not-pushed", "Changes from other members are not pushed to subscribers.",
 			func(b *behaviour.Behaviour) { b.Cluster.PushesRemoteChanges = false }).
 			mustFail("never", "remote-change-pushed.grpc"),
@@ -56,10 +57,11 @@ func clusterMutants() []Mutant {
 		mutant("cluster.writes-applied-late", "Durable writes of other members are applied after 4 s.",
 			func(b *behaviour.Behaviour) { b.Cluster.ApplyDelay = 4 * time.Second }).
 			mustFail("too-late", "persistent-replicated.{register,deregister,service} config-replicated.publish-remove").
-			mayFail("same-data.persistent writes-in-order remote-config-notified one-compare-and-set"),
+			mayFail("same-answers same-data.persistent writes-in-order remote-config-notified one-compare-and-set"),
 		mutant("cluster.writes-applied-twice", "Durable writes of other members are applied again after 4 s.",
 			func(b *behaviour.Behaviour) { b.Cluster.ApplyAgainAfter = 4 * time.Second }).
-			mustFail("unexpected", "writes-in-order.{persistent,config}"),
+			mustFail("unexpected", "writes-in-order.{persistent,config}").
+			mayFail("same-answers"),
 		mutant("cluster.remote-configs-not-notified", "Listeners are not told of configurations that were published at other members.",
 			func(b *behaviour.Behaviour) { b.Cluster.NotifiesRemoteChanges = false }).
 			mustFail("never", "remote-config-notified.grpc"),

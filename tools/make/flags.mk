@@ -39,7 +39,7 @@ BROWSER := -tags browser -run InBrowser$$ ./reports ./refserver
 
 # These run many servers in virtual time: too heavy for the race detector, which sees the same code in other tests, such as REAL_TIME.
 VIRTUAL := ./bench ./chaos ./clients/internal/selftest ./conformance/selftest ./conformance/specs ./conformance/suites/... \
-	./conformance/internal/sweep ./internal/test/compat/... ./internal/test/matrix/... ./refserver/internal/replay
+	./conformance/internal/sweep ./internal/description/readback ./internal/test/compat/... ./internal/test/matrix/... ./refserver/internal/replay
 # These start no goroutines.
 SEQUENTIAL := ./bench/audit ./bench/compare ./bench/history ./bench/internal/threshold ./bench/merge ./bench/plan ./bench/report \
 	./bench/result ./bench/scenario ./chaos/history ./chaos/invariant ./chaos/scenario ./chaos/timeline ./clients/adapters/results \

@@ -101,11 +101,9 @@ func TestAServiceInABlankNamespaceIsListed(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			target, _ := protected.StartServer(t, "2.5")
 			target.Undo = undo.NewLog(t.Name())
-			run := s.newRun(target)
-			defer run.CloseClients()
 
 			acknowledged := api.Answer{Status: http.StatusOK, Body: "ok"}
-			run.NewAttempt(send.BriefWaits).CountRemains(s.line.Steps["deregister-persistent"], map[string]string{"namespace": namespace}, acknowledged)
+			testcase.CountRemains(target.Undo, s.line.Steps["deregister-persistent"], map[string]string{"namespace": namespace}, acknowledged)
 
 			remains := target.Undo.Close(t.Context(), undo.Options{})
 			if found := remains.Expiring[undo.EmptyServices]; found != expected {

@@ -23,6 +23,7 @@ func Suite() engine.Suite[*fixtures.Target] {
 		connected(), connectionEnd(), subscribers(),
 		persistent(), persistentOrder(), serviceSettings(),
 		configs(), configOrder(), listeners(), compareAndSet(),
+		describedReads(),
 	})
 }
 

@@ -55,6 +55,7 @@ changes:
 
 operations:
   - name: create-user
+    isCostly: true
     access: admin
     routes: {v1: POST /v1/auth/users, v1-short: POST /v1/auth, v3: POST /v3/auth/user}
     parameters: [username, password]
@@ -62,7 +63,7 @@ operations:
     readBack: {reads: [list-users]}
     undo: [delete-user]
     cases:
-      again: {given: user, with: "password={secret}-new"}
+      again: {given: user, with: "password={secret}-new", effect: none}
       of the administrator: {with: "username={admin}", reads: [list-users], builtIn: true, noUndo: true}
   # The server has an administrator, so it must refuse the request.
   - name: create-administrator
@@ -72,6 +73,7 @@ operations:
     changesServer: true
     sharesValue: true # only the first request to a server can succeed
   - name: delete-user
+    effect: deletes
     access: admin
     item: user
     routes: {v1: DELETE /v1/auth/users, v1-short: DELETE /v1/auth, v3: DELETE /v3/auth/user}
@@ -79,6 +81,7 @@ operations:
     given: user
     reads: [list-users]
   - name: set-password
+    isCostly: true
     access: admin
     routes: {v1: PUT /v1/auth/users, v1-short: PUT /v1/auth, v3: PUT /v3/auth/user}
     parameters: [username, newPassword]
@@ -93,11 +96,12 @@ operations:
     reads: ["list-roles userFilter={holder} roleFilter="]
     undo: [delete-role]
     cases:
-      for an unknown user: {with: "holder=tck-u_{id}"}
+      for an unknown user: {with: "holder=tck-u_{id}", effect: none}
       of the administrators: {given: user, with: "role=ROLE_ADMIN holder=tck-u_{id}", builtIn: true}
       for the administrator: {with: "holder={admin}", builtIn: true}
       that the administrator has: {with: "role=ROLE_ADMIN holder={admin}", builtIn: true, noUndo: true}
   - name: delete-role
+    effect: deletes
     access: admin
     item: role
     routes: {v1: DELETE /v1/auth/roles, v3: DELETE /v3/auth/role}
@@ -107,7 +111,7 @@ operations:
     reads: ["list-roles userFilter=tck-holder-{space} roleFilter="]
     cases:
       of all users: {with: holder=<absent>}
-      of another user: {with: "holder=tck-u_{id}"}
+      of another user: {with: "holder=tck-u_{id}", effect: none}
       of the administrators: {with: role=ROLE_ADMIN, builtIn: true}
   - name: create-permission
     access: admin
@@ -117,9 +121,10 @@ operations:
     reads: &permissionReads ["list-permissions roleFilter={heldRole}"]
     undo: [delete-permission]
     cases:
-      for an unknown role: {with: "heldRole=tck-r_{id}"}
+      for an unknown role: {with: "heldRole=tck-r_{id}", effect: none}
       for the administrators: {with: heldRole=ROLE_ADMIN, builtIn: true}
   - name: delete-permission
+    effect: deletes
     access: admin
     item: permission
     routes: {v1: DELETE /v1/auth/permissions, v3: DELETE /v3/auth/permission}
@@ -128,9 +133,10 @@ operations:
     given: permissions
     reads: *permissionReads
     cases:
-      of another action: {with: action=w}
+      of another action: {with: action=w, effect: none}
 
   - name: login
+    isCostly: true
     access: anybody
     routes:
       v1-client: POST /v1/auth/login

@@ -144,12 +144,13 @@ operations:
       again with the same content: {given: config, with: content=old}
       again with only content: {given: config, with: type=<absent> desc=<absent> appName=<absent> tags=<absent>}
       with the current checksum: {given: config, with: "casMd5={md5}"}
-      with an outdated checksum: {given: config, with: casMd5=0, over: http}
+      with an outdated checksum: {given: config, with: casMd5=0, over: http, effect: none}
       beside a beta: {given: beta}
       beside a tag: {given: tagged, reads: [get-config, get-config-details, get-tagged]}
       after a deletion: {given: deleted, reads: [get-config, get-config-details, list-history]}
       again, with its history: {given: config, reads: [get-config-details, list-history]}
   - name: delete-config
+    effect: deletes
     access: write
     item: stored-config # without reads, because the cache of a busy server can lack what is stored
     routes:
@@ -162,10 +163,11 @@ operations:
     given: config
     reads: *configReads
     cases:
-      of a similar name: {with: "dataId=tck-c-{id}", reads: ["get-config dataId=tck-c_{id}"]}
+      of a similar name: {with: "dataId=tck-c-{id}", reads: ["get-config dataId=tck-c_{id}"], effect: none}
       with a beta: {given: beta, reads: [get-config, get-beta, list-history]}
       with a tag: {given: tagged, reads: [get-config, get-tagged, list-history]}
   - name: delete-config-by-id
+    effect: deletes
     access: write
     routes:
       v1: DELETE /v1/cs/configs?delType=ids&tenant={namespace}
@@ -192,10 +194,11 @@ operations:
     undo: [delete-config, delete-beta]
     cases:
       again: {given: beta}
-      with an outdated checksum: {given: beta, with: casMd5=0, lasts: true}
+      with an outdated checksum: {given: beta, with: casMd5=0, lasts: true, effect: none}
       with the current checksum: {given: beta, with: casMd5=987bcab01b929eb2c07877b224215c92}
       with its history: {reads: [get-beta, list-history]}
   - name: delete-beta
+    effect: deletes
     access: write
     item: beta
     routes: {v1: "DELETE /v1/cs/configs?beta=true", v3: DELETE /v3/admin/cs/config/beta, console: DELETE /v3/console/cs/config/beta}
@@ -214,8 +217,10 @@ operations:
     lasts: true
     cases:
       with the current checksum: {given: tagged, with: "content=changed casMd5=b1e9959fc2f1a2b781483ca57d9ff479"}
-      with an outdated checksum: {given: tagged, with: content=changed casMd5=0}
+      with an outdated checksum: {given: tagged, with: content=changed casMd5=0, effect: none}
   - name: delete-tagged
+    noEffectIn: 2.5.0.. # these releases take the tag for the name of the gray release, which has a prefix
+    effect: deletes
     access: write
     routes: {v1-client: "DELETE /v1/cs/configs?tag={tag}", v2: "DELETE /v2/cs/config?tag={tag}", v3: "DELETE /v3/admin/cs/config?tag={tag}", grpc: "ConfigRemoveRequest?tag={tag}"}
     parameters: *config
@@ -230,6 +235,7 @@ operations:
     undo: [delete-config, delete-gray]
     lasts: true
   - name: delete-gray
+    effect: deletes
     access: write
     routes: {v3: DELETE /v3/admin/cs/config/gray}
     parameters: [namespace, group, dataId, grayName]
@@ -248,7 +254,7 @@ operations:
     readBack: {given: namespace}
     undo: [delete-config]
     cases:
-      into an unknown namespace: &unknownNamespace {with: "namespace=tck-sweep-{space}"}
+      into an unknown namespace: &unknownNamespace {with: "namespace=tck-sweep-{space}", effect: none}
   - name: clone-config
     access: write
     routes:
@@ -263,6 +269,7 @@ operations:
     cases:
       into an unknown namespace: *unknownNamespace
   - name: listen
+    isEphemeral: true
     access: read
     routes: {grpc: "ConfigBatchListenRequest?listen=true"}
     parameters: [listened, clientTag, requestTag, region, clientApp]
@@ -274,6 +281,7 @@ operations:
       beside a tag: {given: tagged}
       beside a gray release: {given: gray}
   - name: stop-listening
+    effect: deletes
     access: read
     routes: {grpc: "ConfigBatchListenRequest?listen=false"}
     parameters: [listened]
@@ -396,6 +404,8 @@ operations:
       in another namespace: {with: "namespace=tck-sweep-{space}"}
       of another configuration: {with: "dataId=tck-c-{id}"}
   - name: get-previous
+    # It finds the last row of history with an id, and the gray releases of other configurations have the same ids.
+    followsOthers: true # Source: nacos 2.5.1 plugin/datasource/mapper/HistoryConfigInfoMapper.java, detailPreviousConfigHistory
     access: read
     routes: {v1: GET /v1/cs/history/previous, v2: GET /v2/cs/history/previous, v3: GET /v3/admin/cs/history/previous, console: GET /v3/console/cs/history/previous}
     parameters: [namespace, group, dataId, previousOf]
@@ -438,6 +448,7 @@ operations:
     parameters: [group]
     lasts: true
   - name: reload-cache
+    effect: none
     access: admin
     routes: {v1: POST /v1/cs/ops/localCache, v3: POST /v3/admin/cs/ops/localCache}
     given: config

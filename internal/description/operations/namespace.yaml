@@ -27,7 +27,7 @@ operations:
     readBack: {}
     undo: [delete-namespace]
     cases:
-      again: {given: namespace}
+      again: {given: namespace, effect: none}
       beside a similar id: {given: namespace, with: "namespace=tck-n-{id}"}
       with the longest id: {with: namespace=<64>}
       with too long an id: {with: namespace=<129>, invalid: true}
@@ -44,6 +44,7 @@ operations:
       beside a similar id: {given: similar, reads: [list-namespaces]}
       of the default namespace: *default
   - name: delete-namespace
+    effect: deletes
     access: admin
     item: namespace
     routes: {v1: DELETE /v1/console/namespaces, v2: DELETE /v2/console/namespace, v3: DELETE /v3/admin/core/namespace, console: DELETE /v3/console/core/namespace}

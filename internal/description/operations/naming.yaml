@@ -103,6 +103,12 @@ states:
     - update-cluster
     - pause
     - register ephemeral=false healthy=false weight=2
+  annotated:
+    - create-service serviceType=false protectThreshold=0
+    - update-cluster
+    - register ephemeral=false healthy=false metadata={"kept":"1"}
+    - pause
+    - update-metadata consistencyType=persist instances=<absent>
   unchecked: [create-service serviceType=false protectThreshold=0, pause, update-cluster]
   updated: [register, register port=12, pause, update, update port=12]
   kept:
@@ -139,6 +145,10 @@ changes:
 
 operations:
   - name: register
+    isEphemeral: true
+    heartbeats: [beat, renew]
+    kept:
+      persistent without checks: {given: unchecked, with: ephemeral=false healthy=false, over: http}
     access: write
     routes:
       v1-client: POST /v1/ns/instance
@@ -154,15 +164,17 @@ operations:
     undo: &deregister [delete-service, deregister]
     cases:
       again: {given: instances, over: http}
-      persistent: {with: ephemeral=false healthy=false, over: http}
-      beside a persistent instance: {given: persistent, with: port=12}
-      after an update by an operator: {given: updated, over: http}
+      persistent: {with: ephemeral=false healthy=false, over: http, effect: temporary}
+      beside a persistent instance: {given: persistent, with: port=12, effect: none}
+      after an update by an operator: {given: updated, over: http, effect: none}
       after a batch: {given: batch}
       with the keys that Nacos reserves: {with: 'metadata={"preserved.heart.beat.interval":"4000","preserved.register.source":"SPRING_CLOUD"}'}
-      with a reserved key that is no number: {with: 'metadata={"preserved.heart.beat.interval":"x"}'}
-      with beats that are slower than their timeout: {with: 'metadata={"preserved.heart.beat.interval":"20000"}'}
+      with a reserved key that is no number: {with: 'metadata={"preserved.heart.beat.interval":"x"}', effect: none}
+      with beats that are slower than their timeout: {with: 'metadata={"preserved.heart.beat.interval":"20000"}', effect: none}
       with a generator for its id: {with: 'metadata={"preserved.instance.id.generator":"snowflake"}'}
   - name: deregister
+    effect: deletes
+    emptyLifetime: 1m
     access: write
     item: instance
     routes:
@@ -176,17 +188,20 @@ operations:
     reads: *instanceReads
     cases:
       persistent: {given: persistent, with: ephemeral=false}
-      another port: {with: port=19}
+      another port: {with: port=19, effect: none}
   - name: deregister-own
+    effect: deletes
+    emptyLifetime: 1m
     access: write
     routes: {grpc: "InstanceRequest?type=deregisterInstance"}
     parameters: *address
     given: connected
     reads: *instanceReads
     cases:
-      another connection: {with: connection=b}
+      another connection: {with: connection=b, effect: none}
       of a batch: {given: batch, with: port=12}
   - name: register-batch
+    isEphemeral: true
     access: write
     routes:
       grpc: BatchInstanceRequest?type=batchRegisterInstance&instances=[{"ip":"{ip}","port":12,"clusterName":"east","weight":2,"healthy":true,"enabled":true,"ephemeral":true,"metadata":{}}]
@@ -203,6 +218,8 @@ operations:
     reads: *instanceReads
     undo: [delete-service, deregister ephemeral=false]
   - name: deregister-persistent
+    effect: deletes
+    emptyLifetime: 1m
     access: write
     routes:
       grpc: PersistentInstanceRequest?type=deregisterInstance&instance.ip={ip}&instance.port=11&instance.ephemeral=false
@@ -228,6 +245,8 @@ operations:
     given: instances
     reads: *instanceReads
   - name: update-metadata
+    kept:
+      of a persistent instance: {given: persistent, with: consistencyType=persist instances=<absent>}
     access: write
     routes:
       v1: PUT /v1/ns/instance/metadata/batch
@@ -238,6 +257,9 @@ operations:
     given: instances
     reads: *instanceReads
   - name: delete-metadata
+    effect: none # in the state updated, the instance itself has the same keys
+    kept:
+      that an operator has added: {given: annotated, with: consistencyType=persist instances=<absent>}
     access: write
     routes:
       v1: DELETE /v1/ns/instance/metadata/batch
@@ -248,6 +270,7 @@ operations:
     given: updated
     reads: *instanceReads
   - name: beat
+    effect: none
     access: write
     routes: {v1-client: PUT /v1/ns/instance/beat, v1-api: PUT /v1/ns/api/beat, v2: PUT /v2/ns/instance/beat}
     parameters: [namespace, groupedService, cluster, ip, port, beat]
@@ -258,6 +281,7 @@ operations:
       unknown instance: {with: port=19}
       unknown instance with its data: {with: 'port=19 beat={"ip":"{ip}","port":19,"cluster":"east","weight":1,"metadata":{"zone":"beat"}}'}
   - name: renew
+    effect: none
     access: write
     routes: {v3-client: "POST /v3/client/ns/instance?heartBeat=true"}
     parameters: *address
@@ -276,10 +300,11 @@ operations:
     given: persistent
     reads: [get-instance]
     cases:
-      of an ephemeral instance: {given: instances, with: healthy=false}
+      of an ephemeral instance: {given: instances, with: healthy=false, effect: none}
       under the older name: {with: healthy=<absent> valid=true}
 
   - name: create-service
+    emptyLifetime: 1m # Source: nacos 2.5.1 naming/misc/GlobalConfig.java, getEmptyServiceExpiredTime
     access: write
     routes: {v1: POST /v1/ns/service, v2: POST /v2/ns/service, v3: POST /v3/admin/ns/service, console: POST /v3/console/ns/service}
     parameters: [namespace, group, service, serviceType, protectThreshold, metadata, selector]
@@ -287,7 +312,7 @@ operations:
     reads: [get-service]
     undo: [delete-service]
     cases:
-      again: {given: service}
+      again: {given: service, effect: none}
       with its type read back: {reads: [get-service, get-service.v2]} # v1 does not show the type
   - name: update-service
     access: write
@@ -298,6 +323,7 @@ operations:
     reads: [get-service]
     undo: [delete-service]
   - name: delete-service
+    effect: deletes
     access: write
     item: service
     routes: {v1: DELETE /v1/ns/service, v2: DELETE /v2/ns/service, v3: DELETE /v3/admin/ns/service, console: DELETE /v3/console/ns/service}
@@ -305,7 +331,7 @@ operations:
     given: service
     reads: [get-service]
     cases:
-      with instances: {given: instances}
+      with instances: {given: instances, effect: none}
   - name: update-cluster
     access: write
     routes: {v1: PUT /v1/ns/cluster, v3: PUT /v3/admin/ns/cluster, console: PUT /v3/console/ns/service/cluster}
@@ -314,6 +340,9 @@ operations:
     reads: ["list-instances clusters={cluster}", get-service, describe-service]
     undo: [delete-service]
   - name: subscribe
+    kept:
+      to a persistent service: {given: persistent}
+    isEphemeral: true
     access: read
     routes: {grpc: "SubscribeServiceRequest?subscribe=true"}
     parameters: [namespace, group, service, subscribedClusters, app, appLabel]
@@ -325,13 +354,14 @@ operations:
     changesServer: true # a server has room for 20 patterns, and frees it late
     given: twins
   - name: unsubscribe
+    effect: deletes
     access: read
     routes: {grpc: "SubscribeServiceRequest?subscribe=false&clusters="}
     parameters: *service
     given: subscribed
     reads: [list-subscribers]
     cases:
-      another connection: {with: connection=b}
+      another connection: {with: connection=b, effect: none}
 
   - name: list-instances
     ofInstances: true

@@ -106,6 +106,13 @@ operations:
     reads: [get-switches]
     undo: ["set-switch value={restored}"]
     changesServer: true
+    # With debug=true, a switch changes only at one node. No client of a chaos run is written in Python.
+    # Both writes change the same switch: a node sends all its switches with each change, so the undo of one could overwrite another.
+    inCluster:
+      fields: {debug: "false"}
+      writes:
+        - entry=pushVersion value=python:9.0.{number} shown=pushPythonVersion restored=python:{previous}
+        - entry=pushVersion value=python:9.1.{number} shown=pushPythonVersion restored=python:{previous}
     cases:
       check: {with: entry=check shown=healthCheckEnabled}
       healthCheckEnabled: {with: entry=healthCheckEnabled}
@@ -167,6 +174,7 @@ operations:
     routes: {v2: GET /v2/core/loader/cluster, v3: GET /v3/admin/core/loader/cluster}
     shows: [memberCount, total]
   - name: reload-client
+    effect: none
     access: admin
     routes: {v2: GET /v2/core/loader/reloadClient, v3: POST /v3/admin/core/loader/reloadClient}
     parameters: [connectionToReload]
@@ -185,6 +193,7 @@ operations:
     parameters: &lock [lockKey, lockType, expiredTime]
     reads: &lockReads [lock connection=b lockType=NACOS_LOCK expiredTime=30000]
   - name: unlock
+    effect: deletes
     access: write
     routes: {grpc: "LockOperationRequest?lockOperationEnum=RELEASE"}
     parameters: *lock

@@ -150,24 +150,30 @@ func (l *Line) inState(c Case, state string) *Case {
 
 func (l *Line) situations(base *Case) (all []*Case) {
 	for _, name := range slices.Sorted(maps.Keys(base.Route.Cases)) {
-		s := base.Route.Cases[name]
-		if s.Over != "" && base.Route.API == description.GRPC {
-			continue
+		if c := l.inSituation(base, name, base.Route.Cases[name]); c != nil {
+			all = append(all, c)
 		}
-
-		c := l.inState(*base, cmp.Or(s.Given, base.State))
-		c.Name = "(" + name + ")"
-		c.ForRequestAndReads = ParseVariables(s.With)
-		c.takeKindsOf(s)
-		if c.Route.ChangesServer { // the state reads the value that the undo needs
-			c.ForAllSteps = c.ForRequestAndReads
-		}
-		if s.Reads != nil {
-			c.Reads = l.Parse(s.Reads)
-		}
-		all = append(all, c)
 	}
 	return all
+}
+
+// inSituation returns nil if the route of the case cannot have the situation.
+func (l *Line) inSituation(base *Case, name string, s description.Situation) *Case {
+	if s.Over != "" && base.Route.API == description.GRPC {
+		return nil
+	}
+
+	c := l.inState(*base, cmp.Or(s.Given, base.State))
+	c.Name = "(" + name + ")"
+	c.ForRequestAndReads = ParseVariables(s.With)
+	c.takeKindsOf(s)
+	if c.Route.ChangesServer { // the state reads the value that the undo needs
+		c.ForAllSteps = c.ForRequestAndReads
+	}
+	if s.Reads != nil {
+		c.Reads = l.Parse(s.Reads)
+	}
+	return c
 }
 
 func (c *Case) takeKindsOf(s description.Situation) {

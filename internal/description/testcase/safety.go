@@ -30,6 +30,24 @@ func (d *Deployment) ObstacleTo(c *Case) string {
 		return onlyDisposable
 	}
 
+	return d.harmOfCase(c)
+}
+
+// ObstacleToKeeping is ObstacleTo for a case of Line.Writes or Line.Reads, whose data stays on a cluster for a while. No recording
+// judges such a case, so the settings and the size of the cluster are no obstacles.
+func (d *Deployment) ObstacleToKeeping(c *Case) string {
+	switch {
+	case !d.HasConsole && c.Sends(func(r *description.Route) bool { return r.API == description.Console }):
+		return "the port of the console is not known"
+	case d.LacksFeatureOf(c):
+		return "the server lacks the API"
+	case !d.MayLeaveData && !c.isHarmless():
+		return "it could change the server, or leave data there"
+	}
+	return d.harmOfCase(c)
+}
+
+func (d *Deployment) harmOfCase(c *Case) string {
 	for _, step := range c.Requests() {
 		if reason := d.HarmOf(step); reason != "" {
 			return reason

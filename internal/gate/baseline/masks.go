@@ -48,6 +48,8 @@ const (
 	learnedOrder    = "learned-order"
 	partialPages    = "partial-pages"
 	allPages        = "all-pages"
+
+	answersOfOneNode = "answers-of-one-node"
 )
 
 var configSearches = whole(`search-(configs|contents)`)
@@ -133,6 +135,22 @@ var masks = []*mask{
 	{
 		name: "checksums-and-request-ids", releases: allReleases, properties: whole(`checksum|requestId`), property: keepType,
 		reason: "The checksum of a list follows from the random names, and the id of a request from earlier requests.",
+	},
+
+	// The nodes of a cluster. These rows come before the rows for times and ids, which they replace.
+	{
+		name: "times-of-nodes", releases: allReleases, when: isAcrossNodes, property: maskTime,
+		reason: "Each node notes the time at which it has stored an item.",
+	},
+	{
+		name: "ids-of-nodes", releases: allReleases, when: isAcrossNodes, properties: whole(`id|nid|lastId|tokenTtl`), property: keepType,
+		reason: "With embedded storage, the database of each node numbers the rows of history. Each node has its own cache of tokens.",
+	},
+	{
+		// Source: nacos 2.5.1 naming/core/v2/client/AbstractClient.java, generateSyncData
+		name: answersOfOneNode, releases: allReleases, when: isAcrossNodes,
+		operations: whole(`get-client|list-subscribed|list-subscribing-clients|get-client-copies|get-response-times`),
+		reason:     "Only the node of a client knows its connection, its subscriptions and its health checks, so the other nodes are not compared.",
 	},
 
 	// Times and ids.
@@ -324,6 +342,7 @@ func isAboutServer(m *masker) bool    { return m.reader.IsAboutServer }
 func showsOthers(m *masker) bool      { return m.reader.ShowsOthers }
 func hasOtherSettings(m *masker) bool { return m.reader.HasOtherSettings }
 func isUnrecorded(m *masker) bool     { return m.reader.IsUnrecorded }
+func isAcrossNodes(m *masker) bool    { return m.reader.IsAcrossNodes }
 func isError(m *masker) bool          { return m.isError }
 func always(Rules, Answer) bool       { return true }
 

@@ -119,7 +119,12 @@ func examplesOfMasks() map[string]example {
 		closeTimes:             {body: `{"a":` + at(0) + `,"b":$}`, old: at(0), hidden: at(499), shown: at(500)},
 		serverClock:            {old: "0 0", hidden: "8 8", shown: "0 8", respond: withClock, isAlwaysOn: true},
 		"zone-of-default-time": {body: `{"a":"2010-05-$:00.000+00:00"}`, old: "05T00:00", hidden: "04T16:00", shown: "06T00:00"},
-		"row-ids":              figure("id", Reader{}),
+		"times-of-nodes": {
+			body: `{"a":` + at(0) + `,"b":$}`, old: at(-9000), hidden: at(9000), shown: "0", reader: Reader{IsAcrossNodes: true},
+		},
+		"ids-of-nodes":   figure("tokenTtl", Reader{IsAcrossNodes: true}),
+		answersOfOneNode: {old: "1", hidden: "1", shown: "2", isAlwaysOn: true}, // see TestOnlySomeReadsAreOfOneNode
+		"row-ids":        figure("id", Reader{}),
 
 		"token-lifetime": {body: `{"tokenTtl":$}`, old: "7200", hidden: "7181", shown: "18000", reader: Reader{HasOtherSettings: true}},
 		"secrets":        {body: `{"accessToken":"$"}`, old: "a", hidden: "b", shown: ""},
@@ -198,4 +203,10 @@ func TestTheOwnDataOfAnUnrecordedRouteCountsWhateverItsNames(t *testing.T) {
 		shared := example{body: body, old: "1", reader: Reader{IsUnrecorded: true, ShowsOthers: true}}
 		NewWithT(t).Expect(shared.agreesWith("2")).To(BeTrue(), body)
 	}
+}
+
+func TestOnlySomeReadsAreOfOneNode(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(IsOfOneNode("get-client.v2")).To(BeTrue())
+	g.Expect(IsOfOneNode("list-subscribers.v1")).To(BeFalse())
 }

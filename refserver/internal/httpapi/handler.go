@@ -41,6 +41,9 @@ type Options struct {
 	// ConfigMetrics asks the connected clients at an address for their copies of configurations, and returns the answer of
 	// each; nil without connections.
 	ConfigMetrics func(clientIP string, keys []wire.MetricsKey) []map[string]any
+	// RemoteSubscriptions and RemoteListeners ask the other members of the cluster for their clients. They can be nil.
+	RemoteSubscriptions func() []naming.Subscription
+	RemoteListeners     func() []config.ClientListener
 	// Datagrams sends pushes over UDP; nil for none.
 	Datagrams namingapi.Datagrams
 	// Port returns the port that clients use; nil for the default 8848.
@@ -88,10 +91,12 @@ func New(o Options) *Handler {
 	}
 	h.configs = configapi.New(configapi.Options{
 		Configs: o.Configs, NamespaceKnown: known, KnownUser: func(c *web.Call) string { return h.auth.KnownUser(c) }, Metrics: o.ConfigMetrics,
+		RemoteListeners: o.RemoteListeners,
 	})
 	h.auth = authapi.New(b, o.Accounts, h.configs.Polled)
 	h.naming = namingapi.New(namingapi.Options{
 		Registry: o.Registry, Datagrams: o.Datagrams, Cluster: o.Cluster, Upgrade: o.Upgrade, Status: h.status.now,
+		RemoteSubscriptions: o.RemoteSubscriptions,
 	})
 	areas := []routeGroup{
 		h.naming, h.configs, h.auth, mcpapi.API{},

@@ -151,7 +151,7 @@ func (c *oldCopy) takeStep(ctx context.Context, text string, t twin) {
 			c.noteSlowness("%s got no answer", route)
 		}
 
-		c.attempt.TakeYields(route, answer.Body)
+		route.TakeYields(answer.Body, c.attempt.Variables)
 		return c.doubt != "" || view.OutcomeOf(route, answer.Answer) == compare.Accepted
 	})
 	if !isAccepted {

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"regexp"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -119,27 +118,15 @@ func newBlankName() string {
 
 // NewAttempt returns an attempt with new random names.
 func (r *Run) NewAttempt(pace Pace) *Attempt {
-	// All parts of the address have three digits, so that it is not the beginning of another one.
-	address := fmt.Sprintf("127.%d.%d.%d", 128+rand.N(64), 100+rand.N(155), 100+rand.N(155))
 	return &Attempt{
 		run: r, pace: pace, credentials: r.Target.HTTPOptions().Credentials, Connections: map[string]*session.Conn{},
 		lastErrors: map[string]string{},
-		Variables: description.Variables{
-			"id": newID(), "space": r.space, "address": address, "secret": r.secret, "connectionId": "none", "admin": r.Target.User,
-			"blank": newBlankName(),
-		},
+		Variables:  testcase.NewNames(r.space, r.secret).And(description.Variables{"admin": r.Target.User, "blank": newBlankName()}),
 	}
 }
 
 // Names returns the replacer for the random names of the attempt.
-func (a *Attempt) Names() *strings.Replacer {
-	var pairs []string
-	for _, name := range []string{"id", "space", "address", "secret"} {
-		value := a.Variables[name]
-		pairs = append(pairs, value, "{"+name+"}", strings.ToUpper(value), "{"+strings.ToUpper(name)+"}")
-	}
-	return strings.NewReplacer(pairs...)
-}
+func (a *Attempt) Names() *strings.Replacer { return testcase.ReplacerOf(a.Variables) }
 
 func (a *Attempt) viewer(r *description.Route) view.Reader {
 	return view.Reader{Route: r, Names: a.Names()}
@@ -189,7 +176,7 @@ func (a *Attempt) Create(ctx context.Context, steps []testcase.Step) {
 
 		answer := a.sendPastCache(ctx, s)
 		result := view.OutcomeOf(s.Route, answer.Answer)
-		if result == compare.Accepted && !a.TakeYields(s.Route, answer.Body) {
+		if result == compare.Accepted && !s.Route.TakeYields(answer.Body, a.Variables) {
 			result = compare.Refused
 		}
 		if a.canOmit(s, result) {
@@ -220,22 +207,6 @@ func (a *Attempt) block(s testcase.Step, answer Response, result compare.Outcome
 	a.Whole = baseline.Attempt{IsBlocked: true}
 	a.Whole.Answer, _ = a.ReadWhole(a.WholeReader(s.Route, s.With), answer)
 	a.request = len(a.sent) - 1
-}
-
-// TakeYields sets the variables that a step yields. It returns false if the answer lacks a property that a template names.
-func (a *Attempt) TakeYields(r *description.Route, body string) bool {
-	for variable, template := range r.Yields {
-		// Ids have more digits than a decoded number keeps.
-		property := regexp.QuoteMeta(r.Area.Expand(template, a.Variables))
-		found := regexp.MustCompile(`"` + property + `":\s*("[^"]*"|\{[^}]*\}|[^\s,}]+)`).FindStringSubmatch(body)
-
-		if found != nil && found[1] != "null" {
-			a.Variables[variable] = strings.Trim(found[1], `"`)
-		} else if strings.Contains(template, "{") {
-			return false
-		}
-	}
-	return true
 }
 
 // sendPastCache repeats a step that the server refuses because its cache of accounts lacks the user or the role so far.

@@ -2,7 +2,6 @@ package send
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"net/http"
 	"slices"
@@ -34,7 +33,7 @@ func (a *Attempt) recordUndo(r *description.Route, v, broken description.Variabl
 	changes := a.deletions(r, v)
 	if a.run.Target.Undo != nil {
 		changes = append(changes, a.deletionsOfOtherNames(r, v, broken)...)
-		changes = append(changes, deletionsByGrayName(changes)...)
+		changes = append(changes, testcase.DeletionsByGrayName(changes)...)
 	}
 
 	for _, change := range changes {
@@ -53,24 +52,12 @@ func (a *Attempt) recordUndo(r *description.Route, v, broken description.Variabl
 }
 
 // deletions returns the changes that undo a request with the variables.
-func (a *Attempt) deletions(r *description.Route, v description.Variables) (changes []undo.Change) {
-	for _, s := range a.run.Line.In(r.Area).Parse(r.Undo) {
-		deletion := api.Request{HTTPRequest: a.run.InForm(s.Route.Request(v.And(s.With))).HTTP(), Item: s.Route.Item}
-		isEphemeral := deletion.Item == api.InstanceItem && api.IsEphemeral(deletion)
-		if r.API == description.GRPC && isEphemeral { // the instance ends with its connection
-			continue
+func (a *Attempt) deletions(r *description.Route, v description.Variables) []undo.Change {
+	changes := a.run.Line.Deletions(r, v, a.run.InForm, a.run.Deployment.MayLeaveData) // blank names can hide an instance from its undo
+	if a.schedule == testcase.Alone {
+		for i := range changes {
+			changes[i].Reads = nil // a server shows a built-in item also after its deletion
 		}
-
-		change := undo.NewChange(fmt.Sprintf("undo a write of a test (%s)", s.Route.Name), deletion)
-		// Blank names can hide an instance from its undo.
-		change.Expires = deletion.Item == api.ServiceItem || (isEphemeral && a.run.Deployment.MayLeaveData)
-		if a.schedule == testcase.Alone {
-			change.Reads = nil // a server shows a built-in item also after its deletion
-		}
-		if deletion.Item == api.NamespaceItem {
-			change.Names = []string{r.Area.Expand("{name}", v)}
-		}
-		changes = append(changes, change)
 	}
 	return changes
 }
@@ -102,25 +89,6 @@ func (a *Attempt) deletionsOfOtherNames(r *description.Route, v, broken descript
 		}
 	}
 	return slices.DeleteFunc(changes, func(c undo.Change) bool { return !c.HasRandomName() })
-}
-
-// deletionsByGrayName repeats the deletions of releases for a tag. Since 2.5, Nacos takes the tag of a deletion for the name of the gray
-// release, which has a prefix. It refuses that name if the prefix makes it too long.
-// Source: nacos 2.5.1 config/server/service/ConfigOperationService.java, deleteConfig; ParamUtils.TAG_MAX_LEN
-func deletionsByGrayName(changes []undo.Change) (repeated []undo.Change) {
-	const longestTag = 16
-	for _, change := range changes {
-		tag := change.Undo.Query.Get("tag")
-		if strings.TrimSpace(tag) == "" {
-			continue
-		}
-
-		name := "tag_" + tag
-		change.Undo = api.Request{HTTPRequest: change.Undo}.With("tag", name).HTTPRequest
-		change.MayBeInvalid = change.MayBeInvalid || len(name) > longestTag
-		repeated = append(repeated, change)
-	}
-	return repeated
 }
 
 // noteAnswer tells the entries of a request what has become of it.
@@ -182,20 +150,6 @@ func (a *Attempt) deregisterOverGRPC(ctx context.Context) {
 	}
 	if !answer.Acknowledged() {
 		a.run.Target.Undo.Leaves(undo.InvalidItems)
-	}
-}
-
-// CountRemains tells the journal about the data of a write that no request removes.
-func (a *Attempt) CountRemains(r *description.Route, v description.Variables, answer api.Answer) {
-	switch {
-	case a.run.Target.Undo == nil || !r.IsWrite():
-	case r.WritesConfig():
-		config := api.Config{Namespace: r.Area.Expand("{namespace}", v), Group: r.Area.Expand("{group}", v)}
-		a.run.Target.Undo.Wrote(api.V1.PublishConfig(config, "").HTTPRequest, answer)
-	case r.API != description.GRPC:
-		a.run.Target.Undo.Wrote(r.Request(v).HTTP(), answer)
-	case r.Area.Name == description.NamingArea && answer.Acknowledged() && strings.TrimSpace(r.Area.Expand("{namespace}", v)) == "":
-		a.run.Target.Undo.Leaves(undo.EmptyServices) // no request of HTTP can name a blank namespace
 	}
 }
 

@@ -95,7 +95,7 @@ func (a *Attempt) Prepare(ctx context.Context, r *description.Route, with, broke
 		if answer.Status >= http.StatusInternalServerError {
 			a.serverErrors.Add(1)
 		}
-		a.CountRemains(r, sent, answer.Answer)
+		testcase.CountRemains(a.run.Target.Undo, r, sent, answer.Answer)
 		return answer
 	}
 }

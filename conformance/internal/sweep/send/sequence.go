@@ -35,7 +35,7 @@ func (a *Attempt) sendSequence(ctx context.Context, c *testcase.Case) {
 
 		answer := a.sendAsCaller(ctx, s)
 		result := view.OutcomeOf(s.Route, answer.Answer)
-		hasYielded := a.TakeYields(s.Route, answer.Body)
+		hasYielded := s.Route.TakeYields(answer.Body, a.Variables)
 		if result != compare.Accepted || !hasYielded {
 			a.block(s, answer, result)
 			return

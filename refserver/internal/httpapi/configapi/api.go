@@ -18,19 +18,22 @@ type Options struct {
 	// Metrics asks the connected clients at an address for their copies of configurations, and returns the answer of each; nil
 	// without connections.
 	Metrics func(clientIP string, keys []wire.MetricsKey) []map[string]any
+	// RemoteListeners asks the other members of the cluster for their listeners. It can be nil.
+	RemoteListeners func() []config.ClientListener
 }
 
 // API serves configurations.
 type API struct {
-	configs        *config.Store
-	namespaceKnown func(id string) bool
-	knownUser      func(*web.Call) string
-	configMetrics  func(clientIP string, keys []wire.MetricsKey) []map[string]any
+	configs         *config.Store
+	namespaceKnown  func(id string) bool
+	knownUser       func(*web.Call) string
+	configMetrics   func(clientIP string, keys []wire.MetricsKey) []map[string]any
+	remoteListeners func() []config.ClientListener
 }
 
 // New makes the API.
 func New(o Options) *API {
-	a := &API{o.Configs, o.NamespaceKnown, o.KnownUser, o.Metrics}
+	a := &API{o.Configs, o.NamespaceKnown, o.KnownUser, o.Metrics, o.RemoteListeners}
 	if a.configMetrics == nil {
 		a.configMetrics = func(string, []wire.MetricsKey) []map[string]any { return nil }
 	}

@@ -92,7 +92,10 @@ func (c call) listeners(status int) (any, error) {
 		key.Group = c.B.Registration.DefaultGroup
 	}
 	key.Namespace = c.others(key.Namespace)
-	return listenerStatus{status, c.configs.Listeners(key)}, nil
+	if status == 0 { // another member has asked
+		return listenerStatus{status, c.configs.Listeners(key)}, nil
+	}
+	return listenerStatus{status, c.listenersInCluster(key)}, nil
 }
 
 // v1Listening returns what an address listens to: the configurations whose group key contains the tenant, and on some lines
@@ -112,7 +115,7 @@ func v1Listening(c call) (any, error) {
 	}
 	tenant := c.Params["tenant"]
 	status := map[string]string{}
-	for key, md5 := range c.configs.ListenedBy(ip) {
+	for key, md5 := range c.listenedInCluster(ip) {
 		name := key.GroupKey()
 		inTenant := !web.Blank(tenant) && strings.Contains(name, tenant)
 		beside := (everything || key.Namespace == "") && (web.Blank(tenant) || c.B.ConfigHTTP.ListsBesideTenant)

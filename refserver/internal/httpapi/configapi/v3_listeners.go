@@ -13,7 +13,7 @@ type v3Listeners struct {
 	Status map[string]string `json:"listenersStatus"`
 }
 
-// aggregation checks the parameter that includes other cluster members. It has no effect: there are none.
+// aggregation checks the parameter that includes other cluster members.
 func (c call) aggregation() error {
 	_, err := spring.Boolean.BindStrict(c.Params, "aggregationForm", "aggregation", true)
 	return err
@@ -27,7 +27,7 @@ func v3ConfigListeners(c call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return v3Listeners{"config", c.configs.Listeners(key)}, nil
+	return v3Listeners{"config", c.listenersInCluster(key)}, nil
 }
 
 // v3ListenedByIP does not normalize the namespace.
@@ -52,7 +52,7 @@ func (c call) listenedByIP(namespace string) (any, error) {
 		return nil, err
 	}
 	view := v3Listeners{"ip", map[string]string{}}
-	for key, md5 := range c.configs.ListenedBy(ip) {
+	for key, md5 := range c.listenedInCluster(ip) {
 		name := key.GroupKey()
 		if all || web.Blank(key.Namespace) || !web.Blank(namespace) && strings.Contains(name, namespace) {
 			view.Status[name] = md5

@@ -18,6 +18,8 @@ type API struct {
 	cluster   *distro.Node
 	upgrade   *upgrade.Node
 	status    func() string
+
+	remoteSubscriptions func() []naming.Subscription
 }
 
 // Options configure the API.
@@ -30,6 +32,8 @@ type Options struct {
 	Upgrade *upgrade.Node
 	// Status returns the status of the server, which decides which requests it accepts.
 	Status func() string
+	// RemoteSubscriptions asks the other members of the cluster for their subscribers. It can be nil.
+	RemoteSubscriptions func() []naming.Subscription
 }
 
 // New returns the API.
@@ -37,7 +41,10 @@ func New(o Options) *API {
 	if o.Datagrams == nil {
 		o.Datagrams = noDatagrams{}
 	}
-	return &API{b: o.Registry.Behaviour(), registry: o.Registry, datagrams: o.Datagrams, cluster: o.Cluster, upgrade: o.Upgrade, status: o.Status}
+	return &API{
+		b: o.Registry.Behaviour(), registry: o.Registry, datagrams: o.Datagrams, cluster: o.Cluster, upgrade: o.Upgrade, status: o.Status,
+		remoteSubscriptions: o.RemoteSubscriptions,
+	}
 }
 
 // call is a request with its API.

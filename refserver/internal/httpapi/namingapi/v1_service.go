@@ -261,6 +261,21 @@ func (s subscriberView) isSameClient(other subscriberView) bool {
 	return s == other
 }
 
+// subscribersInCluster is Registry.Subscribers for all members, unless the request is only about this member.
+func (c call) subscribersInCluster(matches func(naming.ServiceKey) bool) []naming.Subscription {
+	all := c.registry.Subscribers(matches)
+	if c.remoteSubscriptions == nil || strings.EqualFold(c.Params["aggregation"], "false") {
+		return all
+	}
+
+	for _, s := range c.remoteSubscriptions() {
+		if matches(s.Service) {
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
 func v1Subscribers(c call) (any, error) {
 	no := web.LenientNumber(c.Params.Optional("pageNo", "1"))
 	size := web.LenientNumber(c.Params.Optional("pageSize", "1000"))
@@ -270,7 +285,7 @@ func v1Subscribers(c call) (any, error) {
 	}
 	wanted := c.key(c.namespace(), grouped)
 	all := []subscriberView{}
-	for _, s := range c.registry.Subscribers(func(k naming.ServiceKey) bool {
+	for _, s := range c.subscribersInCluster(func(k naming.ServiceKey) bool {
 		inNamespace := k.Namespace == wanted.Namespace || c.B.V1.SubscribersOfPrefix && strings.HasPrefix(k.Namespace, wanted.Namespace)
 		return inNamespace && strings.Contains(k.Name, wanted.Name) && strings.Contains(k.Group, wanted.Group)
 	}) {

@@ -129,7 +129,7 @@ type v3SubscriberView struct {
 	Address   string `json:"address"`
 }
 
-// v3Subscribers lists the subscribers of a service. There are no other servers whose subscribers could be added.
+// v3Subscribers lists the subscribers of a service.
 func v3Subscribers(c call) (any, error) {
 	no, size, pageErr := c.PageForm()
 	_, aggregationErr := spring.Boolean.BindStrict(c.Params, "aggregationForm", "aggregation", true)
@@ -138,7 +138,7 @@ func v3Subscribers(c call) (any, error) {
 		return nil, err
 	}
 	all := []v3SubscriberView{}
-	for _, s := range c.registry.Subscribers(func(k naming.ServiceKey) bool { return k == wanted }) {
+	for _, s := range c.subscribersInCluster(func(k naming.ServiceKey) bool { return k == wanted }) {
 		view := v3SubscriberView{
 			wanted.Namespace, wanted.Group, wanted.Name, s.Subscriber.IP, s.Subscriber.Port, s.Subscriber.Agent, s.Subscriber.App,
 			s.Subscriber.IP + ":" + strconv.Itoa(s.Subscriber.Port),

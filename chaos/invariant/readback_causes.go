@@ -1,0 +1,124 @@
+package invariant
+
+import (
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/description"
+	"github.com/nacos-tck/nacos-tck/internal/description/readback"
+	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+)
+
+// The reason codes of known defects that only the invariant read-back shows.
+const (
+	// SwitchesNotLoaded means that a node lacks a changed switch after it has loaded a Raft snapshot.
+	SwitchesNotLoaded = "switches-not-loaded"
+	// ExpiredEarly means that a node has dropped an empty service too soon after its start from a Raft snapshot.
+	ExpiredEarly = "expired-early"
+	// BatchNotCopied means that the nodes differ in a batch of instances that has replaced a single instance.
+	BatchNotCopied = "batch-not-copied"
+	// RemovalNotLoaded means that a node keeps an item that was deleted while the node was away, after it has caught up by a Raft snapshot.
+	RemovalNotLoaded = "removal-not-loaded"
+)
+
+// causesOfFindings has the reason codes with the findings that each explains. The first row that applies counts.
+var causesOfFindings = []struct {
+	code     string
+	explains func(examination, readback.Finding) bool
+}{
+	{SwitchesNotLoaded, func(e examination, f readback.Finding) bool {
+		return readback.OperationOf(f.Read) == "get-switches" && e.hasLoadedSnapshot(f)
+	}},
+	{ExpiredEarly, func(e examination, f readback.Finding) bool {
+		return f.Code == readback.NotKept && f.MayExpire && e.follows(f, e.RestartsAfterSnapshot)
+	}},
+	{BatchNotCopied, func(_ examination, f readback.Finding) bool {
+		return wrote(f, "register") && wrote(f, "register-batch")
+	}},
+	{RemovalNotLoaded, func(e examination, f readback.Finding) bool {
+		isDeletion := slices.Contains([]string{"deregister", "deregister-persistent"}, readback.OperationOf(f.Write))
+		return isDeletion && f.Code == readback.Differs && f.Item.IsPersistent && e.follows(f, e.MissesSnapshot)
+	}},
+	{HiddenAfterSnapshot, func(e examination, f readback.Finding) bool {
+		isUpdated := wrote(f, "update", "update-partly", "update-metadata")
+		loadsUpdate := func(fault history.Fault, node int) bool {
+			return f.WrittenAt-e.Offset <= fault.End && (e.RestartsAfterSnapshot(fault, node) || e.MissesSnapshot(fault, node))
+		}
+		return isUpdated && differsOnlyIn(f, "weight", "enabled", "metadata") && e.follows(f, loadsUpdate)
+	}},
+	{UnhealthyAfterStart, func(e examination, f readback.Finding) bool {
+		return wrote(f, "set-health") && differsOnlyIn(f, "healthy", "valid", "healthyInstanceCount") && e.hasRestartedAny(f)
+	}},
+	{BecameEphemeral, func(e examination, f readback.Finding) bool {
+		return f.Item.IsPersistent && differsOnlyIn(f, "ephemeral") && e.follows(f, restarts)
+	}},
+	{HiddenAfterErase, func(e examination, f readback.Finding) bool {
+		erases := func(fault history.Fault, node int) bool { return fault.Kind == cluster.Erase && fault.Has(node) }
+		return f.Item.Area == description.NamingArea && !f.Item.IsEphemeral && e.follows(f, erases)
+	}},
+	{NotNotified, func(e examination, f readback.Finding) bool {
+		return isServedFromCache(f) && f.Code == readback.Differs && f.Node != f.Writer && e.writerEndsSoon(f)
+	}},
+	{HiddenAfterStart, func(e examination, f readback.Finding) bool {
+		restartsAll := func(fault history.Fault, _ int) bool { return fault.Kind.EndsNodes() && len(fault.Nodes) == e.Nodes }
+		return isServedFromCache(f) && f.IsRefused && f.IsOnlyNode && e.follows(f, restartsAll)
+	}},
+}
+
+func (e examination) causeOfFinding(f readback.Finding) string {
+	for _, c := range causesOfFindings {
+		if c.explains(e, f) {
+			return c.code
+		}
+	}
+	return ""
+}
+
+// wrote reports whether the item of a finding has got one of some operations.
+func wrote(f readback.Finding, operations ...string) bool {
+	return slices.ContainsFunc(f.Item.Writes, func(name string) bool { return slices.Contains(operations, name) })
+}
+
+// differsOnlyIn reports whether a wrong answer has all entries of the expected answer, and other values in only some properties.
+func differsOnlyIn(f readback.Finding, properties ...string) bool {
+	isOther := func(d compare.Difference) bool {
+		return d.Kind != compare.OtherValue || !slices.Contains(properties, compare.PropertyOf(d.Path))
+	}
+	return len(f.Differences) > 0 && !slices.ContainsFunc(f.Differences, isOther)
+}
+
+func isServedFromCache(f readback.Finding) bool {
+	return slices.Contains([]string{"get-config", "get-tagged", "poll"}, readback.OperationOf(f.Read))
+}
+
+func restarts(f history.Fault, node int) bool { return f.Kind.EndsNodes() && f.Has(node) }
+
+// follows reports whether the wrong answers have begun after a fault that has affected their node in some way. No fault explains
+// a write that has come after the time for recovery.
+func (e examination) follows(f readback.Finding, affects func(history.Fault, int) bool) bool {
+	return slices.ContainsFunc(e.Faults, func(fault history.Fault) bool {
+		isInTime := fault.Start <= f.From-e.Offset && f.WrittenAt-e.Offset <= fault.End+e.Recovery
+		return isInTime && slices.ContainsFunc(f.Suspects, func(node int) bool { return affects(fault, node) })
+	})
+}
+
+func (e examination) hasLoadedSnapshot(f readback.Finding) bool {
+	return e.follows(f, e.RestartsAfterSnapshot) || e.follows(f, e.MissesSnapshot)
+}
+
+// hasRestartedAny is for the results of health checks, which one node sends to all nodes.
+func (e examination) hasRestartedAny(f readback.Finding) bool {
+	return e.follows(f, func(fault history.Fault, _ int) bool { return fault.Kind.EndsNodes() })
+}
+
+// writerEndsSoon is isNotNotified for a finding.
+func (e examination) writerEndsSoon(f readback.Finding) bool {
+	const retryTime = 2 * time.Minute
+
+	written := f.WrittenAt - e.Offset
+	return slices.ContainsFunc(e.Faults, func(fault history.Fault) bool {
+		return restarts(fault, f.Writer) && written <= fault.Start+fault.Injected && fault.Start <= written+retryTime
+	})
+}

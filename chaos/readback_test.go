@@ -1,0 +1,94 @@
+package chaos_test
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+func omitting(data behaviour.StoredData) func(*behaviour.Behaviour) {
+	return func(b *behaviour.Behaviour) { b.Mutation.SnapshotOmits = data }
+}
+
+func TestEachKindOfDataThatASnapshotLacksFailsTheReadBack(t *testing.T) {
+	testenv.Long(t)
+
+	// A cluster of line 2.5 gets no gray releases.
+	kinds := []behaviour.StoredData{
+		behaviour.StoredNamespaces, behaviour.StoredSwitches, behaviour.StoredServices, behaviour.StoredPersistentInstances,
+		behaviour.StoredInstanceMetadata, behaviour.StoredConfigs, behaviour.StoredGrayReleases, behaviour.StoredConfigHistory,
+		behaviour.StoredCapacities, behaviour.StoredUsers, behaviour.StoredRoles, behaviour.StoredPermissions,
+	}
+	for _, data := range testenv.Some(t, kinds, 1) {
+		t.Run(string(data), func(t *testing.T) {
+			t.Parallel()
+			servers := threeNodes
+			servers.Defect = omitting(data)
+			if data == behaviour.StoredGrayReleases {
+				servers.Line = "3.2"
+			}
+
+			run := simulate(t, servers, shipped(t, "kill-all"), withReadBack)
+
+			// No known defect excuses a reference server, but the reason code names the defect that would.
+			expectVerdict(t, run, invariant.ReadBack, reports.Fail, "not-kept switches-not-loaded hidden-after-snapshot")
+			NewWithT(t).Expect(console(run)).To(MatchRegexp(`at node \d, .*\(after the kill of nodes 0, 1, 2\)`))
+		})
+	}
+}
+
+func TestKnownFailuresOfAReleaseWithoutTheReadBackStillPass(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+
+	servers := threeNodes
+	servers.Defect = omitting(behaviour.StoredSwitches)
+	run := simulate(t, servers, shipped(t, "restart"), withReadBack, func(o *chaos.Options) { o.HasEarlierExpectations = true })
+
+	expectVerdict(t, run, invariant.ReadBack, reports.Fail, invariant.SwitchesNotLoaded)
+	NewWithT(t).Expect(run.Exit).To(Equal(reports.ExitExpected), "%s", console(run))
+}
+
+// eventsOf keeps the events of a run.
+type eventsOf struct{ events []reports.Event }
+
+func (s *eventsOf) Write(record reports.Record) error {
+	if e, isEvent := record.(reports.Event); isEvent {
+		s.events = append(s.events, e)
+	}
+	return nil
+}
+
+func TestEveryNodeIsAskedForAllThatIsWritten(t *testing.T) {
+	t.Parallel()
+	g := NewWithT(t)
+
+	var sink eventsOf
+	run := simulate(t, threeNodes, shipped(t, "steady"), withReadBack, func(o *chaos.Options) { o.Sink = &sink })
+	g.Expect(run.Exit).To(Equal(reports.ExitExpected), "%s", console(run))
+	g.Expect(detailsOfTopic(run, reports.TopicNotCovered)).To(ContainElement(HavePrefix("delete-beta, delete-tagged")))
+
+	h, err := history.Decode(sink.events)
+	g.Expect(err).NotTo(HaveOccurred())
+
+	readAt := map[string]map[int]bool{}
+	for _, w := range h.Writes {
+		readAt[w.Name] = map[int]bool{}
+	}
+	for _, r := range h.Reads {
+		if nodes := readAt[r.Name]; nodes != nil && r.Node != history.NoNode {
+			nodes[r.Node] = true
+		}
+	}
+
+	for subject, nodes := range readAt {
+		g.Expect(nodes).To(HaveLen(3), subject)
+	}
+}

@@ -1,0 +1,86 @@
+package workload
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/description"
+	"github.com/nacos-tck/nacos-tck/internal/description/readback"
+	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+)
+
+// ReadBack describes the part of the workload that comes from the description of the API.
+type ReadBack struct {
+	// MayDamage is true for a cluster that ends with the run, or that the user has called disposable.
+	MayDamage bool
+	// MovesNodes is true if a fault gives a node another address.
+	MovesNodes bool
+	// Replication and Recovery are the limits of the invariants.
+	Replication, Recovery time.Duration
+}
+
+// stepsOfParts chooses the described steps that need a part of the workload.
+var stepsOfParts = map[string]func(testcase.Step) bool{
+	fixtures.PersistentInstances:  testcase.Step.IsPersistent,
+	fixtures.UncheckedInstances:   ofOperations("update-cluster"),
+	fixtures.ServiceMetadata:      ofOperations("create-service", "update-service"),
+	fixtures.InstanceMetadata:     ofOperations("update", "update-partly", "update-metadata", "delete-metadata"),
+	fixtures.Configurations:       ofArea(description.ConfigArea),
+	fixtures.BetaConfigurations:   ofOperations("publish-beta"),
+	fixtures.ConfigurationHistory: ofOperations("list-history"),
+	fixtures.Namespaces:           ofArea(description.NamespaceArea),
+	fixtures.Accounts:             ofArea(description.AuthArea),
+}
+
+func ofOperations(names ...string) func(testcase.Step) bool {
+	return func(s testcase.Step) bool { return slices.Contains(names, s.Route.Name) }
+}
+
+func ofArea(name string) func(testcase.Step) bool {
+	return func(s testcase.Step) bool { return s.Route.Area.Name == name }
+}
+
+// startReadBack needs the result of the set-up, which has found the parts that the server lacks.
+func (w *Workload) startReadBack(ctx context.Context) {
+	if w.ReadBack == nil {
+		return
+	}
+
+	o := readback.Options{MayDamage: w.ReadBack.MayDamage, Replication: w.ReadBack.Replication, Seed: w.Seed}
+	for _, n := range w.nodes {
+		o.Nodes = append(o.Nodes, n.Target)
+	}
+
+	o.Feature = func(name string) fixtures.Support {
+		if w.lacks(name) {
+			return fixtures.DeclaredUnsupported
+		}
+		return w.server.Feature(name)
+	}
+	o.ObstacleTo = func(s testcase.Step) string {
+		for _, part := range slices.Concat(w.missingParts, w.closedParts) {
+			if needsPart := stepsOfParts[part]; needsPart != nil && needsPart(s) {
+				return "the workload runs without the part " + part
+			}
+		}
+		return ""
+	}
+
+	w.readBack = readback.Start(ctx, o, w.rec)
+}
+
+// AwaitReadBack returns when all nodes have been read for the described writes so far. The first fault may then begin.
+func (w *Workload) AwaitReadBack(ctx context.Context) {
+	if w.readBack != nil {
+		w.readBack.ReadBeforeFaults(ctx)
+	}
+}
+
+// closeReadBack leaves its data to the clean-up of the workload.
+func (w *Workload) closeReadBack() {
+	if w.readBack != nil {
+		w.changes = append(w.changes, w.readBack.Close()...)
+	}
+}

@@ -1,0 +1,355 @@
+package readback
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Conditions say when a cluster must give the expected answers.
+type Conditions struct {
+	// Replication is the time from a write until all nodes show it.
+	Replication time.Duration
+	// IsUndisturbed reports whether no fault can affect a read between two times. It is nil for a run without faults.
+	IsUndisturbed func(from, to time.Duration) bool
+	// Restarts are in the order of time.
+	Restarts []Restart
+}
+
+// Restart is a fault that has ended the processes of some nodes.
+type Restart struct {
+	Nodes []int
+	// Down is when the fault began, Started when the new processes began, and Ready when they all answered.
+	Down, Started, Ready time.Duration
+}
+
+// Result is the verdict on a recording.
+type Result struct {
+	// Findings are in the order of time.
+	Findings []Finding
+	// Unanswered is a read to which a node has given no answer at the end, or nil. UnansweredAt is that node.
+	Unanswered   *reports.Event
+	UnansweredAt int
+	// HasComparedWrites is true if some answer of a node was compared with the answer to an acknowledged write.
+	HasComparedWrites bool
+}
+
+// Evaluate compares the answers of the nodes.
+func (r *Recording) Evaluate(c Conditions) Result {
+	e := &evaluation{Conditions: c, nodes: r.plan.Nodes}
+	for _, it := range r.items {
+		e.examineItem(it)
+	}
+
+	slices.SortStableFunc(e.result.Findings, func(a, b Finding) int { return cmp.Compare(a.From, b.From) })
+	return e.result
+}
+
+type evaluation struct {
+	Conditions
+	nodes  int
+	result Result
+}
+
+// period is the time from a write until the next write of the item, with the reads of one route in that time.
+type period struct {
+	item *itemRecording
+	key  string
+	// write is nil for data that the run has not written.
+	write *entry
+	// dueFrom is the time from which all nodes must show the write.
+	dueFrom time.Duration
+	// answers has the reads that each node has answered.
+	answers [][]entry
+}
+
+func (e *evaluation) examineItem(it *itemRecording) {
+	keys := slices.Sorted(maps.Keys(it.reads))
+	for _, key := range keys {
+		e.findUnanswered(it, key)
+	}
+
+	if it.IsUnwritten {
+		for _, key := range keys {
+			e.compareNodes(e.periodAfter(it, key, nil, never))
+		}
+	}
+
+	for i := range it.writes {
+		until := never
+		if i+1 < len(it.writes) {
+			until = it.writes[i+1].event.Sent
+		}
+		e.examineWrite(it, &it.writes[i], until)
+	}
+}
+
+func (e *evaluation) examineWrite(it *itemRecording, w *entry, until time.Duration) {
+	expected := map[string]entry{}
+	for _, key := range slices.Sorted(maps.Keys(it.reads)) {
+		p := e.periodAfter(it, key, w, until)
+
+		answer, isKnown := e.expectedIn(p)
+		if !isKnown {
+			e.compareNodes(p)
+			continue
+		}
+
+		expected[key] = answer
+		e.compareWith(p, answer)
+	}
+
+	if w.MustShow {
+		e.findNotShown(it, w, expected)
+	}
+}
+
+func (e *evaluation) periodAfter(it *itemRecording, key string, w *entry, until time.Duration) period {
+	p := period{item: it, key: key, write: w, answers: make([][]entry, e.nodes)}
+
+	var from time.Duration
+	if w != nil {
+		from = w.event.Received
+		p.dueFrom = from + e.Replication + it.Delay
+	}
+
+	for _, r := range it.reads[key] {
+		isOfOtherNode := w != nil && r.Node != w.Node && slices.Contains(it.OfOneNode, key)
+		isInPeriod := from <= r.event.Sent && r.event.Received <= min(until, e.endAt(p, r.Node))
+		if isInPeriod && r.Digest != "" && !isOfOtherNode {
+			p.answers[r.Node] = append(p.answers[r.Node], r)
+		}
+	}
+	return p
+}
+
+// mayExpire reports whether the read of a period shows a service that may be empty.
+func (p period) mayExpire() bool {
+	return p.write != nil && p.write.Lifetime > 0 && slices.Contains(p.item.OfServices, p.key)
+}
+
+// endAt returns until when a node must keep what the read of a period shows.
+func (e *evaluation) endAt(p period, node int) time.Duration {
+	it := p.item
+	if !p.mayExpire() {
+		return it.end
+	}
+
+	written := it.writes[0].event.Sent
+	lifetime := p.write.Lifetime
+	expiry := written + lifetime
+	for _, restart := range e.Restarts {
+		if restart.Down < written || restart.Down > expiry || !slices.Contains(restart.Nodes, node) {
+			continue
+		}
+
+		// A node counts the time anew when it loads its data, which it does in the second half of its start.
+		renewed := (restart.Started+restart.Ready)/2 + lifetime
+		if len(restart.Nodes) < e.nodes {
+			// The other nodes drop the service, and after the same time again they delete its settings for the whole cluster.
+			renewed = min(renewed, written+2*lifetime)
+		}
+		expiry = max(expiry, renewed)
+	}
+	return min(it.end, expiry)
+}
+
+func (e *evaluation) isUndisturbed(r entry) bool {
+	return e.IsUndisturbed == nil || e.IsUndisturbed(r.event.Sent, r.event.Received)
+}
+
+func (e *evaluation) isDue(p period, r entry) bool {
+	return r.event.Sent > p.dueFrom && e.isUndisturbed(r)
+}
+
+// expectedIn returns the read with which the node of an acknowledged write has shown that write.
+func (e *evaluation) expectedIn(p period) (_ entry, isKnown bool) {
+	if !p.write.IsAcknowledged || slices.Contains(p.item.FollowOthers, p.key) {
+		return entry{}, false
+	}
+
+	before, hasBefore := p.write.Before[p.key]
+	answers := p.answers[p.write.Node]
+	for i, r := range answers {
+		// Before the limit, an answer can still be the old answer, or can show only a part of the write.
+		isNew := hasBefore && r.Digest != before && e.isUndisturbed(r) && staysFor(answers[i:], confirmTime)
+		if isNew || (e.isDue(p, r) && (isRepeated(answers, i) || e.isConfirmedByOtherNode(p, r))) {
+			return r, true
+		}
+	}
+
+	// A node that has been read only once has not contradicted itself.
+	if len(answers) == 1 && e.isDue(p, answers[0]) {
+		return answers[0], true
+	}
+	return entry{}, false
+}
+
+// isConfirmedByOtherNode reports whether a further node has given the same answer, at a time when it had to be right.
+func (e *evaluation) isConfirmedByOtherNode(p period, r entry) bool {
+	return slices.ContainsFunc(slices.Concat(p.answers...), func(other entry) bool {
+		return other.Node != r.Node && other.Digest == r.Digest && e.isDue(p, other)
+	})
+}
+
+// staysFor reports whether the first answer is repeated for some time.
+func staysFor(answers []entry, d time.Duration) bool {
+	for _, r := range answers {
+		if r.Digest != answers[0].Digest {
+			return false
+		}
+		if r.event.Sent-answers[0].event.Sent >= d {
+			return true
+		}
+	}
+	return false
+}
+
+// isRepeated reports whether the read before or after some read has the same answer.
+func isRepeated(answers []entry, i int) bool {
+	isSame := sameAs(answers[i])
+	return (i > 0 && isSame(answers[i-1])) || (i+1 < len(answers) && isSame(answers[i+1]))
+}
+
+// compareWith adds a finding for each node that gives another answer than the expected answer.
+func (e *evaluation) compareWith(p period, expected entry) {
+	isWrong := func(r entry) bool { return r.Digest != expected.Digest }
+
+	var found []Finding
+	for _, answers := range p.answers {
+		var shown *entry
+		for i, r := range answers {
+			isDue := e.isDue(p, r) || e.isDueSinceRestart(p, r, shown)
+			e.result.HasComparedWrites = e.result.HasComparedWrites || (isDue && expected.Digest != refused)
+
+			if !isWrong(r) {
+				shown = &answers[i]
+				continue
+			}
+
+			// A single wrong answer can be that of a busy node. The run repeats such a read.
+			if !isDue || i+1 == len(answers) || !isWrong(answers[i+1]) {
+				continue
+			}
+
+			next := answers[i+1]
+			if !e.isDue(p, next) && !e.isDueSinceRestart(p, next, shown) {
+				continue
+			}
+
+			finding := newFinding(Differs, p, expected, next)
+			finding.IsLasting = !slices.ContainsFunc(answers[i:], func(later entry) bool { return !isWrong(later) })
+			finding.From = sinceWhen(answers[:i+1], isWrong)
+			if shown != nil {
+				finding.Code = NotKept
+			}
+			found = append(found, finding)
+			break
+		}
+	}
+
+	// If all other nodes differ from the writer, the writer may be the node that is wrong.
+	isWriterAlone := len(found) == e.nodes-1 && !slices.ContainsFunc(found, func(f Finding) bool { return f.Node == expected.Node })
+	for _, f := range found {
+		f.IsOnlyNode = len(found) == 1
+		if isWriterAlone {
+			f.Suspects = append(f.Suspects, expected.Node)
+		}
+		e.result.Findings = append(e.result.Findings, f)
+	}
+}
+
+// sinceWhen returns the time of the first read in the last row of matching reads.
+func sinceWhen(answers []entry, matches func(entry) bool) (since time.Duration) {
+	for _, r := range slices.Backward(answers) {
+		if !matches(r) {
+			break
+		}
+		since = r.event.Sent
+	}
+	return since
+}
+
+// isDueSinceRestart is for data that may expire before the time for recovery has passed. A node that has shown such data since its
+// start has loaded that data, and must keep it.
+func (e *evaluation) isDueSinceRestart(p period, r entry, shown *entry) bool {
+	if shown == nil || r.event.Sent <= p.dueFrom || !p.mayExpire() {
+		return false
+	}
+
+	for _, restart := range slices.Backward(e.Restarts) {
+		if restart.Down <= r.event.Received && slices.Contains(restart.Nodes, r.Node) {
+			return p.write.event.Received < restart.Down && restart.Started <= shown.event.Sent
+		}
+	}
+	return false
+}
+
+// compareNodes is for data without an expected answer. A write without an acknowledgement can take effect at any time, so the nodes
+// may differ for the time of replication.
+func (e *evaluation) compareNodes(p period) {
+	for i, one := range p.answers {
+		for _, other := range p.answers[i+1:] {
+			if len(one) == 0 || len(other) == 0 {
+				continue
+			}
+
+			a := one[len(one)-1]
+			b := other[len(other)-1]
+			if !e.isDue(p, a) || !e.isDue(p, b) {
+				continue
+			}
+
+			since := max(sinceWhen(one, sameAs(a)), sinceWhen(other, sameAs(b)))
+			if a.Digest != b.Digest && min(a.event.Sent, b.event.Sent)-since >= e.Replication {
+				finding := newFinding(Disagree, p, a, b)
+				finding.From = since
+				finding.Suspects = append(finding.Suspects, a.Node)
+				finding.IsLasting = true
+				e.result.Findings = append(e.result.Findings, finding)
+				return
+			}
+		}
+	}
+}
+
+func sameAs(r entry) func(entry) bool {
+	return func(other entry) bool { return other.Digest == r.Digest }
+}
+
+// findNotShown adds a finding if the node of a write answers all its reads as it did before that write.
+func (e *evaluation) findNotShown(it *itemRecording, w *entry, expected map[string]entry) {
+	keys := slices.Sorted(maps.Keys(w.Before))
+	for _, key := range keys {
+		answer, isKnown := expected[key]
+		if !isKnown || answer.Digest != w.Before[key] {
+			return
+		}
+	}
+	if len(keys) == 0 {
+		return
+	}
+
+	answer := expected[keys[0]]
+	finding := newFinding(NotShown, period{item: it, key: keys[0], write: w}, answer, answer)
+	finding.IsLasting = true
+	e.result.Findings = append(e.result.Findings, finding)
+}
+
+// findUnanswered notes a node whose last read of a live item has had no answer, although no fault could affect it.
+func (e *evaluation) findUnanswered(it *itemRecording, key string) {
+	isSeen := make([]bool, e.nodes)
+	for _, r := range slices.Backward(it.reads[key]) {
+		isLast := !isSeen[r.Node]
+		isSeen[r.Node] = true
+
+		hasData := it.IsUnwritten || (len(it.writes) > 0 && r.event.Sent > it.writes[0].event.Sent && it.end == never)
+		if isLast && r.Digest == "" && hasData && e.isUndisturbed(r) {
+			e.result.Unanswered = r.answer
+			e.result.UnansweredAt = r.Node
+		}
+	}
+}

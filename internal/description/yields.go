@@ -1,0 +1,22 @@
+package description
+
+import (
+	"regexp"
+	"strings"
+)
+
+// TakeYields sets the variables that the answer to a step yields. It returns false if the answer lacks a property that a template names.
+func (r *Route) TakeYields(body string, v Variables) bool {
+	for variable, template := range r.Yields {
+		// Ids have more digits than a decoded number keeps.
+		property := regexp.QuoteMeta(r.Area.Expand(template, v))
+		found := regexp.MustCompile(`"` + property + `":\s*("[^"]*"|\{[^}]*\}|[^\s,}]+)`).FindStringSubmatch(body)
+
+		if found != nil && found[1] != "null" {
+			v[variable] = strings.Trim(found[1], `"`)
+		} else if strings.Contains(template, "{") {
+			return false
+		}
+	}
+	return true
+}
