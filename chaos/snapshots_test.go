@@ -76,7 +76,7 @@ func TestAWrongSnapshotFailsTheDefaultScenarios(t *testing.T) {
 	}
 
 	always := mutant{
-		"pause", "persistent-instances", invariant.Resurrected, behaviour.Mutation{SnapshotKeepsRemoved: behaviour.StoredPersistentInstances},
+		"pause", "persistent-instances", invariant.RemovalNotLoaded, behaviour.Mutation{SnapshotKeepsRemoved: behaviour.StoredPersistentInstances},
 	}
 	others := []mutant{
 		omits("restart", behaviour.StoredPersistentInstances, "persistent-instances"),

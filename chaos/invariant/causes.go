@@ -37,6 +37,9 @@ const (
 	// HiddenAfterSnapshot means that a node which has started from a Raft snapshot has listed an instance without the update of an
 	// operator, and has shown that update again later.
 	HiddenAfterSnapshot = "hidden-after-snapshot"
+	// RemovalNotLoaded means that a node keeps a persistent instance that was deregistered while the node was away, after
+	// it has caught up by a Raft snapshot.
+	RemovalNotLoaded = "removal-not-loaded"
 	// MissingDuringChange means that a single read over v3 has not found a configuration that was changed shortly before.
 	MissingDuringChange = "missing-during-change"
 )
@@ -211,6 +214,17 @@ func isHiddenAfterSnapshot(e examination, a history.Anomaly) bool {
 	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
 		isSinceStart := f.Start <= read.End && read.Start <= f.End+e.Recovery
 		return e.RestartsAfterSnapshot(f, read.Node) && read.Write.Start <= f.Start && isSinceStart
+	})
+}
+
+// isRemovalNotLoaded allows for a write just before the fault, which the node may not have applied yet.
+func isRemovalNotLoaded(e examination, a history.Anomaly) bool {
+	read := a.First()
+	if a.Symptom != history.NotRemoved || e.nodesShowing(*read.Write) != e.Nodes-1 {
+		return false
+	}
+	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
+		return e.MissesSnapshot(f, read.Node) && f.Start <= read.Write.End+e.Replication && read.Write.Start <= f.End
 	})
 }
 

@@ -126,7 +126,8 @@ func All() []Invariant {
 			Name: "persistent-instances", Level: reports.Must, Tier: "core",
 			Description: "Every node has all acknowledged writes of persistent instances.",
 			Violation:   "A node lacks an acknowledged write of a persistent instance",
-			Kinds:       only(history.PersistentInstances), rule: keepsDurableData().explaining(HiddenAfterErase, isHiddenAfterErase),
+			Kinds:       only(history.PersistentInstances),
+			rule:        keepsDurableData().explaining(HiddenAfterErase, isHiddenAfterErase).explaining(RemovalNotLoaded, isRemovalNotLoaded),
 		},
 		{
 			Name: "persistent-health", Level: reports.Must, Tier: "complete",

@@ -59,9 +59,9 @@ func (e examination) conditions() readback.Conditions {
 	return c
 }
 
-// describeFindings describes the first finding of each item. A finding with a known cause comes last, so that it hides no other.
+// describeFindings describes one finding of each kind. A finding with a known cause comes last, so that it hides no other.
 func (e examination) describeFindings(findings []readback.Finding) Result {
-	const mostItems = 5
+	const mostLines = 6
 
 	isProven := func(f readback.Finding) bool { return e.overloadBefore(Result{Evidence: f.Evidence}) == "" }
 	rank := func(f readback.Finding) (rank int) {
@@ -82,23 +82,29 @@ func (e examination) describeFindings(findings []readback.Finding) Result {
 	first := findings[0]
 	result := Result{Verdict: reports.Fail, Code: cmp.Or(e.causeOfFinding(first), first.Code), Evidence: first.Evidence}
 
-	var items []int
-	var lines []string
 	for _, f := range findings {
 		symptom := reports.Symptom{Code: f.Code, Cause: e.causeOfFinding(f), Case: caseOfFinding(f), Property: readback.OperationOf(f.Read)}
 		if isProven(f) && !slices.Contains(result.Symptoms, symptom) {
 			result.Symptoms = append(result.Symptoms, symptom)
 		}
-
-		if !slices.Contains(items, f.Item.Number) {
-			items = append(items, f.Item.Number)
-			lines = append(lines, f.Describe(words))
-		}
 	}
 
-	result.Reason = strings.Join(lines[:min(len(lines), mostItems)], "\n")
-	if len(lines) > mostItems {
-		result.Reason += fmt.Sprintf("\nAlso affected: %d more items", len(lines)-mostItems)
+	// One defect can show in many items, and must not push the other defects out of the reason.
+	items := map[int]bool{}
+	kinds := map[string]bool{}
+	var lines []string
+	for _, f := range findings {
+		kind := cmp.Or(e.causeOfFinding(f), readback.OperationOf(f.Write))
+		if !items[f.Item.Number] && !kinds[kind] && len(lines) < mostLines {
+			lines = append(lines, f.Describe(words))
+			kinds[kind] = true
+		}
+		items[f.Item.Number] = true
+	}
+
+	result.Reason = strings.Join(lines, "\n")
+	if more := len(items) - len(lines); more > 0 {
+		result.Reason += fmt.Sprintf("\nFurther items that are affected: %d", more)
 	}
 	return e.withCircumstances(result)
 }

@@ -19,8 +19,6 @@ const (
 	ExpiredEarly = "expired-early"
 	// BatchNotCopied means that the nodes differ in a batch of instances that has replaced a single instance.
 	BatchNotCopied = "batch-not-copied"
-	// RemovalNotLoaded means that a node keeps an item that was deleted while the node was away, after it has caught up by a Raft snapshot.
-	RemovalNotLoaded = "removal-not-loaded"
 )
 
 // causesOfFindings has the reason codes with the findings that each explains. The first row that applies counts.

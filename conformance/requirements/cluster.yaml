@@ -71,7 +71,7 @@ requirements:
       - nacos 2.5.1 naming/consistency/ephemeral/distro/v2/DistroClientDataProcessor.java:139
 
   - id: naming.cluster.same-answers
-    description: All nodes must give the same answers to the reads of the API, apart from their times and their own state.
+    description: All nodes should give the same answers to the reads of the API, apart from their times and their own state.
     violation: A node answers a read unlike the node that has stored the data
     expected: the answers of the node that has acknowledged the write, 15 s after that write
     variants: [all]
@@ -104,7 +104,7 @@ requirements:
         only: [cluster]
         simulatedIn: []
         effect: A node that catches up by a Raft snapshot keeps listing the persistent instances that were deregistered meanwhile.
-        chaos: [{invariant: read-back, code: removal-not-loaded}]
+        chaos: [{invariant: persistent-instances, code: removal-not-loaded}, {invariant: read-back, code: removal-not-loaded}]
         workaround: Restart that node.
         sources: [alibaba/nacos#10468]
     sources:

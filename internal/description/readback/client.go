@@ -92,6 +92,10 @@ func (c *client) run(ctx context.Context) {
 	for _, phase := range phases {
 		goesOn = goesOn && c.runPhase(ctx, phase)
 		c.parent.writing[phase].Done()
+
+		if phase == Before && !c.item.comesLast() {
+			c.parent.writingFirst.Done()
+		}
 	}
 
 	if !c.item.needsConnection() {
@@ -134,6 +138,9 @@ func (c *client) awaitTurn(ctx context.Context, phase Phase) bool {
 	if c.needed != nil {
 		awaited = append(awaited, c.needed.hasState)
 	}
+	if c.item.comesLast() {
+		awaited = append(awaited, c.parent.lastTurn)
+	}
 	for _, event := range awaited {
 		select {
 		case <-event:
@@ -146,8 +153,8 @@ func (c *client) awaitTurn(ctx context.Context, phase Phase) bool {
 	switch {
 	case phase == After && c.item.needsHeartbeats():
 		return !c.parent.settled.IsZero() && poll.Sleep(ctx, time.Until(c.parent.settled))
-	case phase == Before && len(c.item.state) > 2:
-		return true // a long state would delay the first fault
+	case phase == Before && (len(c.item.state) > 2 || c.item.comesLast()):
+		return true // a further wait would delay the first fault
 	}
 	return poll.Sleep(ctx, time.Duration(c.random.Int64N(int64(length))))
 }

@@ -163,6 +163,13 @@ func lifetimeAfter(steps []testcase.Step) time.Duration {
 	return slices.Min(slices.Collect(maps.Values(mayBeEmpty)))
 }
 
+// comesLast reports whether the item is a service without instances. It must be young at the first fault, also on a slow machine.
+func (it *item) comesLast() bool {
+	steps := it.steps()
+	hasInstances := slices.ContainsFunc(steps, func(s testcase.Step) bool { return s.Route != nil && s.Route.WritesInstance() })
+	return !hasInstances && it.phase() == Before && slices.ContainsFunc(steps, func(s testcase.Step) bool { return s.IsWrite() && s.Route.EmptyLifetime > 0 })
+}
+
 // phase returns when the item gets its state. An item that is written during the faults meets data from before them.
 func (it *item) phase() Phase {
 	if len(it.writes) > 0 && it.writes[0].phase == After {

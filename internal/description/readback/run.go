@@ -62,6 +62,9 @@ type Run struct {
 	begin [After + 1]func()
 	// writing counts the clients that still have writes to send in each phase.
 	writing [After + 1]sync.WaitGroup
+	// writingFirst counts the clients of the phase Before that need not come last. lastTurn is closed when they are done.
+	writingFirst sync.WaitGroup
+	lastTurn     chan struct{}
 	// settled is the time from which the nodes agree again on who is responsible for an instance. It is set before the phase After
 	// begins, and stays zero if that is not certain. lastWrite is the time after which no write begins.
 	settled, lastWrite time.Time
@@ -92,7 +95,7 @@ func Start(ctx context.Context, o Options, rec Recorder) *Run {
 }
 
 func newRun(o Options, rec Recorder) *Run {
-	r := &Run{options: o, rec: rec, line: testcase.NewLine(o.Nodes[0].Line), masks: baseline.New()}
+	r := &Run{options: o, rec: rec, line: testcase.NewLine(o.Nodes[0].Line), masks: baseline.New(), lastTurn: make(chan struct{})}
 	for i, t := range o.Nodes {
 		r.nodes = append(r.nodes, newNode(i, t))
 	}
@@ -157,8 +160,16 @@ func (r *Run) start(ctx context.Context, p *planner, items []*item) {
 		for _, phase := range phases {
 			r.writing[phase].Add(1)
 		}
+		if !c.item.comesLast() {
+			r.writingFirst.Add(1)
+		}
 		r.running.Go(func() { c.run(ctx) })
 	}
+
+	r.running.Go(func() {
+		r.writingFirst.Wait()
+		close(r.lastTurn)
+	})
 	r.begin[Before]()
 }
 
