@@ -53,6 +53,7 @@ func (a amounts) sum() (all result.Amount) {
 	all.Files = map[string]float64{}
 	for _, amount := range a {
 		all.Total += amount.Total
+		all.NotAppended += amount.NotAppended
 		all.Requests += amount.Requests
 		all.Seconds += amount.Seconds
 		all.Uncertainty = math.Hypot(all.Uncertainty, amount.Uncertainty)
@@ -101,7 +102,7 @@ func (t trial) workChange(before, after amounts) (change estimate, isOfWholeTest
 func (t trial) compareWork(d definition) (f Figure, known bool) {
 	before, after := t.amountsOf(d.work)
 	old := before.sum()
-	if len(before) == 0 || len(after) == 0 || old.Total+after.sum().Total == 0 {
+	if len(before) == 0 || len(after) == 0 || old.Total+after.sum().Total == 0 || t.mayCountOtherLogs(before, after) {
 		return Figure{}, false
 	}
 
@@ -187,7 +188,11 @@ func (t trial) notesAboutWork() (notes []string) {
 
 // whyNotCompared returns "" for work that both servers have, or neither server.
 func (t trial) whyNotCompared(k result.WorkKind) (reason string) {
-	if before, after := t.amountsOf(k); len(before) > 0 && len(after) > 0 {
+	before, after := t.amountsOf(k)
+	if t.mayCountOtherLogs(before, after) {
+		return "one version of nacos-tck may have counted them only in part: measure the old server again"
+	}
+	if len(before) > 0 && len(after) > 0 {
 		return ""
 	}
 

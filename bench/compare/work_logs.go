@@ -26,6 +26,11 @@ func withEqualBuffers(before, after amounts) amounts {
 	return evened
 }
 
+// mayCountOtherLogs reports whether the results of only one server have logs that releases up to 0.8.0 did not count.
+func (t trial) mayCountOtherLogs(before, after amounts) bool {
+	return (before.sum().NotAppended > 0) != (after.sum().NotAppended > 0) && !t.hasOneGenerator()
+}
+
 // isBuffered reports whether a log has grown, but in at most three of four turns.
 func (a amounts) isBuffered(name string) bool {
 	grown := 0

@@ -230,3 +230,19 @@ func TestABufferedLogHidesNoOtherLog(t *testing.T) {
 		ContainElement("reads: Bytes written to logs per request: +25.0 %, mostly in nacos.log"))
 	g.Expect(inSet(old, logging(steady(500), inBursts(5000, 2, 1))).Reasons()).To(ContainElement(HaveSuffix("mostly in access.log")))
 }
+
+func TestLogsThatAnEarlierReleaseDidNotCountAreNotCompared(t *testing.T) {
+	for version, outcome := range map[string]compare.Outcome{"": compare.Worse, "0.9.0": compare.Same} {
+		second := turnsDoing(result.LogBytes, steady(1000))
+		for _, turn := range second {
+			amount := turn.Work[result.LogBytes]
+			amount.NotAppended = amount.Total
+			turn.Work[result.LogBytes] = amount
+			turn.Tool.Version = version
+		}
+
+		found := compare.InTurns(turnsDoing(result.LogBytes, steady(0)), second).Comparison
+
+		NewWithT(t).Expect(found.Outcome()).To(Equal(outcome), "%q", found.Reasons())
+	}
+}

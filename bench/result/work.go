@@ -15,7 +15,7 @@ type WorkKind string
 const (
 	Pushes         WorkKind = "pushes"         // messages over gRPC without a request
 	SentBytes      WorkKind = "sentBytes"      // bodies of answers and pushes
-	LogBytes       WorkKind = "logBytes"       // growth of the files that the server keeps open for appending
+	LogBytes       WorkKind = "logBytes"       // growth of the logs that the server keeps open
 	FileBytes      WorkKind = "fileBytes"      // pages of any file that the server has changed
 	AllocatedBytes WorkKind = "allocatedBytes" // on the heap of a JVM
 	Statements     WorkKind = "statements"     // that read or change rows of the database
@@ -50,6 +50,8 @@ type Amount struct {
 	Uncertainty float64 `json:"uncertainty,omitempty"`
 	// Files divides the bytes of logs by the name of the file. A * stands for a date or a number.
 	Files map[string]float64 `json:"files,omitempty"`
+	// NotAppended is the part of the bytes of logs in files that were not opened for appending. Releases up to 0.8.0 did not count it.
+	NotAppended float64 `json:"notAppended,omitempty"`
 	// Unknown says why nothing was counted. The other properties are then 0.
 	Unknown string `json:"unknown,omitempty"`
 }

@@ -22,6 +22,9 @@ var (
 	ErrNoJcmd = errors.New("it needs jcmd, which is part of a JDK, beside java or on the PATH")
 )
 
+// ErrUnknownArgument means that a JVM is too old for a command.
+var ErrUnknownArgument = errors.New("the JVM does not know an argument")
+
 // commandTimeout is enough for a full collection of a large heap on a busy machine.
 const commandTimeout = time.Minute
 
@@ -85,6 +88,9 @@ func (j JVM) Run(ctx context.Context, command ...string) (string, error) {
 
 	output, err := c.CombinedOutput()
 	text := strings.TrimPrefix(string(output), fmt.Sprintf("%d:\n", j.id))
+	if strings.HasPrefix(text, "java.lang.IllegalArgumentException: Unknown argument") {
+		err = ErrUnknownArgument
+	}
 	if err != nil {
 		reason, _, _ := strings.Cut(text, "\n")
 		return "", fmt.Errorf("jcmd %s: %w: %.200s", strings.Join(command, " "), err, reason)

@@ -3,6 +3,7 @@ package work
 import (
 	"fmt"
 	"math/rand/v2"
+	"strings"
 	"testing"
 	"time"
 
@@ -53,4 +54,51 @@ func TestThreadsThatBeginAndEnd(t *testing.T) {
 func TestJava8HasNoCounts(t *testing.T) {
 	found := parseThreads("java.lang.IllegalArgumentException: Unknown argument '-e' in diagnostic command.", time.Now())
 	NewWithT(t).Expect(found.err).To(MatchError(errOldJava))
+}
+
+func TestAThreadCountsWhileItCarriesAVirtualThread(t *testing.T) {
+	const (
+		start    = `"worker-1" #23 [7489] daemon prio=5 os_prio=0 cpu=668.77ms elapsed=1.95s `
+		idle     = start + "allocated=100B defined_classes=1 tid=0x00007f99302fc4c0 nid=7489 waiting on condition  [0x00007f99117fc000]\n"
+		carrying = start + "allocated=500B defined_classes=1 tid=0x00007f99302fc4c0  [0x00007f99117fc000]\n   Carrying virtual thread #22\n"
+	)
+	g := NewWithT(t)
+
+	found := parseThreads(carrying, time.Unix(10, 0)).allocatedSince(parseThreads(idle, time.Unix(0, 0)))
+
+	g.Expect(found.Total).To(Equal(400.0))
+	g.Expect(parseThreads(idle+`"other" allocated=3K`, time.Now()).err).To(MatchError(errOtherThreads))
+}
+
+func TestTheCleanUpOfNacosDoesNotCount(t *testing.T) {
+	totalWith := func(names ...string) float64 {
+		dump := lineOf(1, 100)
+		for i, name := range names {
+			dump += strings.Replace(lineOf(2+i, 1000), "pool", name, 1)
+		}
+		return parseThreads(dump, time.Unix(10, 0)).allocatedSince(threadReading{}).Total
+	}
+	g := NewWithT(t)
+
+	g.Expect(totalWith(cleanUpTimer+".0", commonPool+"-1")).To(Equal(100.0))
+	g.Expect(totalWith(commonPool+"-1")).To(Equal(1100.0), "another server")
+}
+
+func TestACountIsNotWholeIfThreadsTookMuchOfIt(t *testing.T) {
+	virtual := strings.Replace(lineOf(9, 0), "pool", "VirtualThread-unblocker", 1)
+	for name, c := range map[string]struct {
+		before, after string
+		isWhole       bool
+	}{
+		"the same threads":          {lineOf(1, 0), lineOf(1, 1000), true},
+		"an idle thread has ended":  {lineOf(1, 0) + lineOf(2, 100), lineOf(1, 1000), true},
+		"a busy thread has ended":   {lineOf(1, 0) + lineOf(2, 80_000), lineOf(1, 1000), false},
+		"a thread for each request": {lineOf(1, 0), lineOf(1, 1000) + lineOf(5000, 0), false},
+		"virtual threads":           {lineOf(1, 0), lineOf(1, 1000) + virtual + lineOf(5000, 0), true},
+	} {
+		before := parseThreads(c.before, time.Unix(0, 0))
+		after := parseThreads(c.after, time.Unix(10, 0))
+
+		NewWithT(t).Expect(after.isWhole(before, after.allocatedSince(before))).To(Equal(c.isWhole), name)
+	}
 }

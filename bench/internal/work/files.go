@@ -10,17 +10,29 @@ import (
 	"strconv"
 
 	"github.com/prometheus/procfs"
+
+	"github.com/nacos-tck/nacos-tck/bench/result"
 )
 
 var errOtherLogs = errors.New("the server has opened, closed or rotated a log meanwhile")
 
 var dateOrNumber = regexp.MustCompile(`\d+(-\d+)*`)
 
-// logs are files by their path.
-type logs map[string]os.FileInfo
+// nameOfLog needs a letter, because the files of RocksDB and LevelDB with names such as 000004.log have data.
+var nameOfLog = regexp.MustCompile(`\pL.*\.(log|out)$`)
 
-// openLogs returns the regular files to which processes append, or write their output. Linux has no exact count of the bytes that go to
-// files: wchar includes sockets, and write_bytes counts whole pages, in which a line more is lost.
+// logs are files by their path.
+type logs map[string]log
+
+type log struct {
+	os.FileInfo
+	// isByName is true if only its name shows that the file is a log.
+	isByName bool
+}
+
+// openLogs returns the regular files to which processes append or write their output, and the other files with the name of a log that
+// they write. Linux has no exact count of the bytes that go to files: wchar includes sockets, and write_bytes counts whole pages, in which a
+// line more is lost.
 // It returns nil if there is no such file, and a process may write its log to a pipe or a terminal.
 func openLogs(ids []int) logs {
 	found := logs{}
@@ -30,11 +42,21 @@ func openLogs(ids []int) logs {
 
 		for _, entry := range entries {
 			info, err := os.Stat(directory + entry.Name())
-			if err != nil || !info.Mode().IsRegular() || !isLog(id, entry.Name()) {
+			if err != nil || !info.Mode().IsRegular() {
 				continue
 			}
-			if path, err := os.Readlink(directory + entry.Name()); err == nil {
-				found[path] = info
+			path, err := os.Readlink(directory + entry.Name())
+			if err != nil {
+				continue
+			}
+
+			flags := flagsOf(id, entry.Name())
+			_, isKnown := found[path]
+			switch {
+			case entry.Name() == "1" || entry.Name() == "2" || flags&os.O_APPEND != 0:
+				found[path] = log{FileInfo: info}
+			case !isKnown && flags&(os.O_WRONLY|os.O_RDWR) != 0 && nameOfLog.MatchString(filepath.Base(path)):
+				found[path] = log{FileInfo: info, isByName: true}
 			}
 		}
 	}
@@ -51,43 +73,46 @@ func mayHaveOutput(id int) bool {
 	return output != os.DevNull || errorOutput != os.DevNull
 }
 
-func isLog(id int, descriptor string) bool {
-	if descriptor == "1" || descriptor == "2" {
-		return true
-	}
-
+// flagsOf returns 0 for a file that has been closed.
+func flagsOf(id int, descriptor string) int {
 	process, err := procfs.NewProc(id)
 	if err != nil {
-		return false
+		return 0
 	}
 	info, err := process.FDInfo(descriptor)
 	if err != nil {
-		return false
+		return 0
 	}
 
-	flags, err := strconv.ParseInt(info.Flags, 8, 64)
-	return err == nil && flags&int64(os.O_APPEND) != 0
+	flags, _ := strconv.ParseInt(info.Flags, 8, 32) // Linux writes only octal digits
+	return int(flags)
 }
 
 // growthSince needs the same files in both readings. Otherwise an unknown number of bytes would be missing.
-func (l logs) growthSince(before logs) (bytes float64, byName map[string]float64, err error) {
+func (l logs) growthSince(before logs) (amount result.Amount, err error) {
 	if len(l) != len(before) {
-		return 0, nil, errOtherLogs
+		return result.Amount{}, errOtherLogs
 	}
 
-	byName = map[string]float64{}
+	amount.Files = map[string]float64{}
 	for path, now := range l {
 		old, wasOpen := before[path]
-		if !wasOpen || !os.SameFile(old, now) || now.Size() < old.Size() {
-			return 0, nil, errOtherLogs
+		if !wasOpen || !os.SameFile(old.FileInfo, now.FileInfo) || now.Size() < old.Size() {
+			return result.Amount{}, errOtherLogs
 		}
 
-		if growth := float64(now.Size() - old.Size()); growth > 0 {
-			bytes += growth
-			byName[dateOrNumber.ReplaceAllString(filepath.Base(path), "*")] += growth
+		growth := float64(now.Size() - old.Size())
+		if growth == 0 {
+			continue
+		}
+
+		amount.Total += growth
+		amount.Files[dateOrNumber.ReplaceAllString(filepath.Base(path), "*")] += growth
+		if now.isByName {
+			amount.NotAppended += growth
 		}
 	}
-	return bytes, byName, nil
+	return amount, nil
 }
 
 // writtenBytes returns the size of the pages that processes have changed in any file. A page counts again once it has reached the disk.

@@ -110,9 +110,10 @@ func (c *Counter) Take(ctx context.Context, run *result.Run) {
 		run.Work[kind] = amountOf(total, err)
 	}
 	if c.last.logs != nil {
-		total, files, err := c.last.logs.growthSince(before.logs)
-		amount := amountOf(total, err)
-		amount.Files = files
+		growth, err := c.last.logs.growthSince(before.logs)
+		amount := amountOf(growth.Total, err)
+		amount.Files = growth.Files
+		amount.NotAppended = growth.NotAppended
 		run.Work[result.LogBytes] = amount
 	}
 }

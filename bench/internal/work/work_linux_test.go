@@ -30,20 +30,21 @@ func (s *standIn) DatabaseWork(context.Context) (statements, rows int64, err err
 
 func TestCountsOfTurns(t *testing.T) {
 	g := NewWithT(t)
-	create := func(flag int) *os.File {
-		file, err := os.OpenFile(filepath.Join(t.TempDir(), "access.2027-01-02.log"), os.O_CREATE|os.O_WRONLY|flag, 0o600)
+	create := func(name string, flag int) *os.File {
+		file, err := os.OpenFile(filepath.Join(t.TempDir(), name), os.O_CREATE|os.O_WRONLY|flag, 0o600)
 		g.Expect(err).To(Succeed())
 		t.Cleanup(func() { file.Close() })
 		return file
 	}
-	log := create(os.O_APPEND)
-	output := create(0)
-	data := create(0)
+	log := create("access.2027-01-02.log", os.O_APPEND)
+	output := create("access.2027-01-02.log", 0)
+	created := create("server.log", 0)
+	data := create("000004.log", 0)
 
 	process := exec.CommandContext(t.Context(), "sleep", "600")
 	process.Stdout = output
 	process.Stderr = output
-	process.ExtraFiles = []*os.File{log, data}
+	process.ExtraFiles = []*os.File{log, created, data}
 	g.Expect(process.Start()).To(Succeed())
 	t.Cleanup(func() { process.Wait() })
 
@@ -53,6 +54,7 @@ func TestCountsOfTurns(t *testing.T) {
 		server.steps += 2
 		log.WriteString("12345678")
 		output.WriteString("12")
+		created.WriteString("1234")
 		data.WriteString("no log")
 
 		run := &result.Run{Total: result.Operation{Counts: result.Counts{OK: 2}, Received: 30}}
@@ -63,16 +65,17 @@ func TestCountsOfTurns(t *testing.T) {
 
 	found := turn()
 	for kind, expected := range map[result.WorkKind]float64{
-		result.Pushes: 1, result.SentBytes: 130, result.LogBytes: 5, result.Statements: 1, result.Rows: 3,
+		result.Pushes: 1, result.SentBytes: 130, result.LogBytes: 7, result.Statements: 1, result.Rows: 3,
 	} {
 		g.Expect(found[kind].PerRequest()).To(Equal(expected), string(kind))
 	}
-	g.Expect(found[result.LogBytes].Files).To(Equal(map[string]float64{"access.*.log": 10}))
+	g.Expect(found[result.LogBytes].Files).To(Equal(map[string]float64{"access.*.log": 10, "server.log": 4}))
+	g.Expect(found[result.LogBytes].NotAppended).To(Equal(4.0))
 	g.Expect(found).NotTo(HaveKey(result.AllocatedBytes))
 
 	g.Expect(os.Rename(log.Name(), log.Name()+".1")).To(Succeed())
 	g.Expect(turn()[result.LogBytes].Unknown).To(ContainSubstring("rotated"))
-	g.Expect(turn()[result.LogBytes].Total).To(Equal(10.0))
+	g.Expect(turn()[result.LogBytes].Total).To(Equal(14.0))
 
 	server.steps = 0
 	g.Expect(turn()[result.Rows].Unknown).To(ContainSubstring("restart"))
