@@ -15,6 +15,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/internal/identity"
@@ -26,23 +27,31 @@ import (
 // maxFile is the limit of a file with JSON lines.
 const maxFile = 512 * inputfile.MiB
 
+// ErrNoResults is the error of Read for a directory that has at most pairs.
+var ErrNoResults = errors.New("no results of load tests")
+
 // Add writes a result to the directory of a history and returns its path. The commit is that of the tested server, "" if it is not
 // known. Figures of single seconds are left out.
 func Add(directory string, run *result.Run, commit string) (string, error) {
 	short := *run
 	short.Seconds = nil
 	short.Commit = commit
+	return write(directory, run.Start, run.Scenario.Name+".jsonl", short)
+}
+
+// write writes one line of JSON to a new file, whose name begins with a time.
+func write(directory string, start time.Time, ending string, content any) (string, error) {
 	name := strings.Map(func(c rune) rune {
 		if strings.ContainsRune(`/\:`, c) {
 			return '-'
 		}
 		return c
-	}, fmt.Sprintf("%s-%s.jsonl", run.Start.UTC().Format("20060102T150405.000"), run.Scenario.Name))
+	}, start.UTC().Format("20060102T150405.000")+"-"+ending)
 	path := filepath.Join(directory, name)
 	if err := os.MkdirAll(directory, 0o755); err != nil {
 		return "", err
 	}
-	return path, atomicfile.Write(path, 0o644, func(w io.Writer) error { return json.NewEncoder(w).Encode(short) })
+	return path, atomicfile.Write(path, 0o644, func(w io.Writer) error { return json.NewEncoder(w).Encode(content) })
 }
 
 // Read reads all results in a directory and those below it, the oldest one first.
@@ -57,7 +66,7 @@ func Read(directory string) ([]*result.Run, error) {
 		return err
 	})
 	if err == nil && len(runs) == 0 {
-		err = fmt.Errorf("%s has no results of load tests", directory)
+		err = fmt.Errorf("%s has %w", directory, ErrNoResults)
 	}
 	if err != nil {
 		return nil, err

@@ -17,6 +17,8 @@ type Summary struct {
 	Load        result.Load        `json:"load"`
 	Target      result.Target      `json:"target"`
 	Environment result.Environment `json:"environment"`
+	// OfPairs is true for the results of pairs, which have no Load.
+	OfPairs bool `json:"ofPairs,omitempty"`
 	// Outcome is worse while a regression is neither undone nor accepted, unresolved with a doubt, and otherwise same.
 	Outcome compare.Outcome `json:"outcome"`
 	Doubt   string          `json:"doubt,omitempty"`
@@ -25,6 +27,14 @@ type Summary struct {
 	LeftOut  int       `json:"leftOut"`
 	Figures  []Figure  `json:"figures"`
 	Findings []Finding `json:"changes"`
+}
+
+// Test says how the server was tested.
+func (s Summary) Test() string {
+	if s.OfPairs {
+		return "pairs of an old and a new server"
+	}
+	return s.Load.String()
 }
 
 // Point names a result.
@@ -68,7 +78,7 @@ const Changed compare.Outcome = "changed"
 // Finding is a change point of a figure, or the point since which the server fails the test.
 type Finding struct {
 	Outcome compare.Outcome `json:"outcome"`
-	// Figure is empty if no result is valid any more. Reason then says why.
+	// Figure is empty if no result is valid any more. Reason then says why. It also says what a server of a pair has lost.
 	Figure string `json:"figure,omitempty"`
 	Reason string `json:"reason,omitempty"`
 	// Before is the last result before the change, Since the first one after it, and Index the place of that among the results.
@@ -99,7 +109,7 @@ func (f Finding) String() string {
 	if f.Figure == "" {
 		return fmt.Sprintf("since %s: no result is valid any more: %s", f.Since, f.Reason)
 	}
-	text := fmt.Sprintf("since %s: %s: %s", f.Since, f.Figure, f.Difference())
+	text := fmt.Sprintf("since %s: %s: %s", f.Since, f.Figure, cmp.Or(f.Reason, f.Difference()))
 	switch {
 	case f.Undone:
 		text += ", undone later"

@@ -39,7 +39,7 @@ func (s Summary) write(b *strings.Builder) {
 	first := s.Results[0]
 	last := s.Results[len(s.Results)-1]
 	e := s.Environment
-	fmt.Fprintf(b, "%s: %s\n", s.Scenario, s.Load)
+	fmt.Fprintf(b, "%s: %s\n", s.Scenario, s.Test())
 	fmt.Fprintf(b, "Server:  Nacos %s\n", s.Target.Version)
 	fmt.Fprintf(b, "Machine: %d × %s, %s/%s\n", e.CPUs, e.CPU, e.OS, e.Arch)
 	fmt.Fprintf(b, "Results: %d, from %s to %s", len(s.Results), first.Start.Format(time.DateOnly), last.Start.Format(time.DateOnly))
