@@ -14,7 +14,7 @@ inputs:
     description: A build of Nacos to start, as a folder or an archive. In the path of an archive, * can stand for the version.
     default: ""
   expectations:
-    description: The file with accepted changes and known failures
+    description: The file with accepted changes and known failures. For bench, it needs base.
     default: ""
   adapter:
     description: For client, the command that starts the adapter, such as python adapter.py. Without it, nacos-sdk-go is tested.
@@ -128,7 +128,7 @@ runs:
         case ${INCONCLUSIVE:=fail} in fail | warn) ;; *) refuse "inconclusive: expected fail or warn" ;; esac
         if [ -n "$BASELINE_CACHE" ] && { [ -z "$BASE" ] || [ "$COMMAND" != conformance ]; }; then refuse "base-key needs base and command: conformance"; fi
         if [ -n "$BASELINE_CACHE" ] && [ -n "$BASELINE" ]; then refuse "expected base-key or baseline, found both"; fi
-        if [ -n "$INPUT_EXPECTATIONS" ] && [ "$COMMAND" = bench ]; then refuse "expectations needs command: conformance, chaos or client"; fi
+        if [ -n "$INPUT_EXPECTATIONS" ] && [ "$COMMAND" = bench ] && [ -z "$BASE" ]; then refuse "expectations with command: bench needs base"; fi
         if [ -n "$INPUT_DIST" ] && [ -n "$TARGET$PROCESS" ]; then refuse "expected one of dist, target and process, found several"; fi
         if [ -n "$BASELINE" ] && [ "$COMMAND" = client ]; then refuse "baseline needs command: conformance, bench or chaos"; fi
         if [ -n "$ADAPTER" ] && [ "$COMMAND" != client ]; then refuse "adapter needs command: client"; fi

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/audit"
+	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/internal/threshold"
 	"github.com/nacos-tck/nacos-tck/bench/internal/work"
 	"github.com/nacos-tck/nacos-tck/bench/meter"
@@ -48,6 +49,10 @@ type Options struct {
 	FindLimit bool
 	// Max is the regression that Pair allows, see compare.InTurnsWithin.
 	Max float64
+	// Accepted are the intended regressions of Pair.
+	Accepted []compare.Regression
+	// PairOut is a directory in which Pair keeps histograms of classes and the lists of the search for leaks. It may be empty.
+	PairOut string
 	// Unsupported are the features and parts that the servers of Pair are known to lack; see fixtures.Parts.
 	Unsupported []string
 	// Out is the directory for the files, empty for none.

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/bench/internal/leak"
 	"github.com/nacos-tck/nacos-tck/bench/internal/threshold"
 	"github.com/nacos-tck/nacos-tck/bench/internal/work"
 	"github.com/nacos-tck/nacos-tck/bench/load"
@@ -37,6 +38,9 @@ func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (comp
 	findWays(ctx, usesHTTP(o.Scenario), a, b)
 
 	pairs, err := measureWhatBothCanDo(ctx, o, a, b, turns)
+	if err == nil && !o.Scenario.KillsNode() {
+		pairs.Comparison = leak.CompareLiveHeaps(ctx, pairs.Comparison, o.rules(), [2]fixtures.Source{a, b}, o.PairOut)
+	}
 	if len(lost) == 0 || ctx.Err() != nil {
 		return pairs, err
 	}
@@ -47,6 +51,8 @@ func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (comp
 	}
 	return pairs, nil
 }
+
+func (o Options) rules() compare.Rules { return compare.Rules{Max: o.Max, Accepted: o.Accepted} }
 
 // measureWhatBothCanDo tries the operations one by one only after a failure, so that healthy servers get nothing but their load.
 func measureWhatBothCanDo(ctx context.Context, o Options, a, b fixtures.Source, turns int) (compare.Pairs, error) {
@@ -100,13 +106,13 @@ func measurePair(ctx context.Context, o Options, a, b fixtures.Source, turns int
 
 	isFailing := func() bool { return endsAtFailingOperation && hasFailingOperation(first.runs) }
 	err = both.runTurns(ctx, func(done int) bool {
-		return done == turns || isFailing() || (untilClear && compare.EnoughWithin(first.runs, second.runs, o.Max))
+		return done == turns || isFailing() || (untilClear && o.rules().Enough(first.runs, second.runs))
 	})
 	if isFailing() {
 		return compare.Pairs{}, errOperationFails
 	}
 
-	pairs := compare.InTurnsWithin(first.runs, second.runs, o.Max)
+	pairs := o.rules().InTurns(first.runs, second.runs)
 	if err != nil && !both.onlySecondFailed(ctx, pairs.Comparison) {
 		return compare.Pairs{}, err
 	}

@@ -83,6 +83,7 @@ func PairSet(ctx context.Context, o SetOptions, a, b fixtures.Source) (compare.C
 	findWays(ctx, slices.ContainsFunc(scenarios, usesHTTP), a, b)
 	t.set.Scenarios = len(scenarios)
 	t.set.Max = o.Options.Max
+	t.set.Accepted = o.Options.Accepted
 
 	// The servers clean up after the items of the search while the scenarios run.
 	finishSearch := t.beginSearchForLeaks(ctx)
@@ -110,6 +111,7 @@ func PairSet(ctx context.Context, o SetOptions, a, b fixtures.Source) (compare.C
 
 	finishSearch()
 	comparison := t.set.Comparison().WithLosses(lost...)
+	comparison = leak.CompareLiveHeaps(ctx, comparison, o.Options.rules(), t.sources, o.Options.PairOut)
 	return o.Options.withMissingParts(comparison, t.missing, a).WithNotes(notes...), ctx.Err()
 }
 
@@ -122,6 +124,7 @@ func (t *setTest) beginSearchForLeaks(ctx context.Context) (finish func()) {
 
 	servers := [2]leak.Server{{Source: t.sources[0], PID: t.PIDs[0]}, {Source: t.sources[1], PID: t.PIDs[1]}}
 	search := leak.Begin(ctx, servers, t.RequiresLeaks, t.Notify)
+	search.Out = t.Options.PairOut
 	return func() { t.set.AddLeaks(search.Finish(ctx)) }
 }
 
@@ -201,14 +204,16 @@ func (t *setTest) add(ctx context.Context, s *scenario.Scenario, remaining int, 
 	left := max(0, time.Until(t.end))
 	length := min(left, time.Duration(mostShares*float64(left)/float64(remaining)))
 
-	c, err := t.measure(ctx, s, length, &t.set)
+	rules := t.set.Of(s.Name)
+	c, err := t.measure(ctx, s, length, rules)
 
 	// A pause of one process, a late compilation or the clean-up after an earlier scenario does not happen twice. The second test needs no
 	// correction for the other scenarios.
 	seemsWorse := c.Outcome() == compare.Worse || c.HasUnexplainedWork()
 	if err == nil && seemsWorse && !t.hasRegression {
 		t.Notify(s.Name + ": seems worse, so it runs again")
-		c, err = t.measure(ctx, s, length, &compare.Set{Scenarios: 1, Max: t.set.Max})
+		rules.Scenarios = 1
+		c, err = t.measure(ctx, s, length, rules)
 		t.hasRegression = err == nil && c.Outcome() == compare.Worse
 	}
 

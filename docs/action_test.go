@@ -281,6 +281,9 @@ func TestActionWithBaseAndHead(t *testing.T) {
 	inputs := j.recipe("base", "command")
 	j.expect(inputs, "EXIT_pair=1", 1, "ran bench|pair|all|--a|base/my-server --port {port}|--b|head/my-server --port {port}|--out|")
 	j.expect(inputs, "EXIT_pair=2", 2)
+	inputs["expectations"] = "head/accepted.yaml"
+	j.expect(inputs, "", 0, "|--out|nacos-tck-results|--expectations|head/accepted.yaml\n")
+	j.expect(map[string]any{"command": "bench", "expectations": "accepted.yaml"}, "", 64, "needs base")
 	inputs["inconclusive"] = "warn"
 	j.expect(inputs, "EXIT_pair=1", 1)
 	j.expect(inputs, "EXIT_pair=2", 0, "::warning::")

@@ -26,8 +26,11 @@ type Figure struct {
 	kind kind
 	// work is only set for the kind work.
 	work result.WorkKind
-	// file is the log that has made the figure worse, if there is such a log.
+	// file is the log or the holder that has made the figure worse, if it is known.
 	file string
+	// accepted is the entry that has raised the tolerance, or nil. needsAcceptance is true if the figure would not pass without it.
+	accepted        *Regression
+	needsAcceptance bool
 	// scenario begins the name of a figure of a Set.
 	scenario string
 	// tolerated is true for a clear change within the allowed regression.

@@ -29,22 +29,54 @@ type Leak struct {
 	Where string
 	// Others are further classes with the same cause.
 	Others []string
+
+	// Holder is the class and the field that keep the objects, if a heap dump has shown them. Old and New are then bytes, for each of
+	// the Items that the holder has gained in a round.
+	Holder  string
+	Items   int
+	Objects []Objects
 }
 
+// Objects says what a holder keeps of one class.
+type Objects struct {
+	Class   string
+	PerItem float64
+}
+
+// String names only the first classes.
 func (l Leak) String() string {
+	const mostClasses = 4
+	return l.describe(mostClasses)
+}
+
+// Whole is String with all classes.
+func (l Leak) Whole() string { return l.describe(math.MaxInt) }
+
+func (l Leak) describe(mostClasses int) string {
+	if l.Holder != "" {
+		var classes []string
+		for _, o := range l.Objects {
+			classes = append(classes, formatAmount(o.PerItem)+" "+o.Class)
+		}
+		return fmt.Sprintf("%s keeps %.0f bytes for each of %d items (old build: %.0f): %s", l.Holder, l.New, l.Items, l.Old, firstOf(classes, mostClasses))
+	}
+
 	text := fmt.Sprintf("keeps %s %s for each %s (old build: %s)", formatAmount(l.New), l.What, l.Item, formatAmount(l.Old))
 	if l.Where != "" && l.Where != l.Item {
 		text += "; seen with: " + l.Where
 	}
 
-	const mostOthers = 4
 	if len(l.Others) > 0 {
-		text += "; also " + strings.Join(l.Others[:min(len(l.Others), mostOthers)], ", ")
-	}
-	if len(l.Others) > mostOthers {
-		text += fmt.Sprintf(" and %d more", len(l.Others)-mostOthers)
+		text += "; also " + firstOf(l.Others, mostClasses)
 	}
 	return text
+}
+
+func firstOf(names []string, most int) string {
+	if len(names) <= most {
+		return strings.Join(names, ", ")
+	}
+	return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
 }
 
 // formatAmount leaves out the digits that are noise.

@@ -55,18 +55,28 @@ func InTurns(first, second []*result.Run) Pairs { return InTurnsWithin(first, se
 // InTurnsWithin is InTurns for a second server that may be worse by maxRegression, a fraction of the first one's values. With 0,
 // it is worse from 2 %, and DefaultMax must be ruled out.
 func InTurnsWithin(first, second []*result.Run, maxRegression float64) Pairs {
-	t := trial{minChange: cmp.Or(maxRegression, minPairedChange), maxRegression: cmp.Or(maxRegression, DefaultMax)}
+	return Rules{Max: maxRegression}.InTurns(first, second)
+}
+
+// InTurns is InTurnsWithin with accepted regressions.
+func (r Rules) InTurns(first, second []*result.Run) Pairs {
+	t := trial{minChange: cmp.Or(r.Max, minPairedChange), maxRegression: cmp.Or(r.Max, DefaultMax), accepted: r.Accepted}
 	comparison := t.inTurns(first, second)
 
 	pairs := Pairs{Turns: min(len(first), len(second)), Doubts: comparison.Doubts, Comparison: comparison}
 	for _, f := range comparison.Figures {
+		outcome := f.Outcome(t.minChange)
+		if outcome == Worse && f.accepted != nil && f.Verdict != Worse {
+			outcome = Same
+		}
+
 		pairs.Ratios = append(pairs.Ratios, Ratio{
 			Name:    f.Name,
 			Median:  1 + f.Change(),
 			Low:     1 + f.Low,
 			High:    1 + f.High,
 			Control: f.Control,
-			outcome: f.Outcome(t.minChange),
+			outcome: outcome,
 		})
 	}
 	return pairs
@@ -111,6 +121,11 @@ func Enough(first, second []*result.Run) bool { return EnoughWithin(first, secon
 
 // EnoughWithin is Enough for InTurnsWithin.
 func EnoughWithin(first, second []*result.Run, maxRegression float64) bool {
+	return Rules{Max: maxRegression}.Enough(first, second)
+}
+
+// Enough is EnoughWithin with accepted regressions.
+func (r Rules) Enough(first, second []*result.Run) bool {
 	if len(first)%turnsBetweenLooks != 0 {
 		return false
 	}
@@ -118,7 +133,7 @@ func EnoughWithin(first, second []*result.Run, maxRegression float64) bool {
 	if !warmedUp || len(first)-warmUpTurns < minTurns {
 		return false
 	}
-	comparison := InTurnsWithin(first, second, maxRegression).Comparison
+	comparison := r.InTurns(first, second).Comparison
 	if comparison.Outcome() == Worse {
 		return slices.ContainsFunc(comparison.Figures, Figure.isWorseWithMargin)
 	}

@@ -9,7 +9,7 @@ import (
 // Reasons explain the outcome: the doubts, or the figures that are worse, or what is ruled out and what is not. Clear changes
 // within the allowed regression follow.
 func (c Comparison) Reasons() []string {
-	return slices.Concat(c.reasonsOfOutcome(), c.describeToleratedChanges(), c.notes)
+	return slices.Concat(c.reasonsOfOutcome(), c.describeAccepted(), c.describeToleratedChanges(), c.notes)
 }
 
 // WithNotes returns the comparison with further sentences at the end of its reasons, each of them once.
@@ -48,6 +48,9 @@ func (c Comparison) describeFigures(verdict Outcome) []string {
 			if f.file != "" {
 				line += ", mostly in " + f.file
 			}
+			if f.accepted != nil && verdict == Worse {
+				line += fmt.Sprintf(", above the accepted %.4g %%", 100*f.accepted.Limit)
+			}
 			lines = append(lines, line)
 		}
 	}
@@ -63,7 +66,7 @@ func (c Comparison) describePass() []string {
 		return c.describeSetPass()
 	}
 
-	lines := []string{c.describeRuledOut()}
+	lines := []string{c.describeRuledOut() + c.exceptAccepted()}
 	for _, f := range c.Figures {
 		if f.main && f.logChangeOnEqualMachine != nil {
 			lines = append(lines, fmt.Sprintf("%s: %s", f.kind, f.differenceOnBothMachines()))
@@ -91,7 +94,7 @@ func (c Comparison) describeRuledOut() string {
 			continue
 		}
 		name := string(f.kind)
-		if f.onEqualMachine().High > c.maxRegression {
+		if f.onEqualMachine().High > c.maxRegression && f.accepted == nil {
 			// This is a short latency, which has passed because its change is below the resolution.
 			name += fmt.Sprintf(" (only above %g ms)", c.latencyResolutionMs)
 		}

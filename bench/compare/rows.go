@@ -23,12 +23,20 @@ type Row struct {
 	Scenario string
 	// Low and High are as in Figure. Noise is the fraction by which equal servers can differ, 0 if the rule has no such limit.
 	Low, High, Noise float64
+	// Accepted is the reason why the figure may be worse, if it passes only for that reason.
+	Accepted string
 
 	main bool
 }
 
+// IsMain reports whether MainRows has the row.
+func (r Row) IsMain() bool { return r.main }
+
 // Outcome returns the verdict with its reason, or the direction of a tolerated change.
 func (r Row) Outcome() string {
+	if r.Accepted != "" {
+		return "accepted"
+	}
 	if r.Tolerated != "" {
 		return r.Tolerated + ", within the tolerance"
 	}
@@ -48,7 +56,7 @@ func (c Comparison) Rows() []Row {
 		rows = append(rows, Row{
 			Name: shown.Name, Old: shown.Old, New: shown.New, Change: shown.Difference(),
 			Verdict: f.Verdict, Reason: f.whyUnresolved(), Tolerated: f.toleratedDirection(), main: f.isMainRow(),
-			Scenario: f.scenario, Low: shown.Low, High: shown.High, Noise: max(0, f.noiseFactor-1),
+			Scenario: f.scenario, Low: shown.Low, High: shown.High, Noise: max(0, f.noiseFactor-1), Accepted: f.whyAccepted(),
 		})
 	}
 	return rows
@@ -61,7 +69,7 @@ func (c Comparison) MainRows() []Row {
 }
 
 func (f Figure) isMainRow() bool {
-	if f.tolerated || (f.kind == work && f.Verdict == Better) {
+	if f.tolerated || f.needsAcceptance || f.kind == level || (f.kind == work && f.Verdict == Better) {
 		return true
 	}
 	if f.inSet {

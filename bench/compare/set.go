@@ -23,16 +23,24 @@ type Set struct {
 	Scenarios int
 	// Max is the allowed regression as a fraction, by default DefaultSetMax.
 	Max float64
+	// Accepted are the intended regressions. Their figures begin with the name of a scenario, which Of provides.
+	Accepted []Regression
 
-	joined Comparison
+	scenario string
+	joined   Comparison
 	// uncertain has the scenarios that only lack time. They share one doubt.
 	uncertain []string
+}
+
+// Of returns the rules of the set for Compare and IsClear in one scenario.
+func (s *Set) Of(scenario string) *Set {
+	return &Set{Scenarios: s.Scenarios, Max: s.Max, Accepted: s.Accepted, scenario: scenario}
 }
 
 // Compare compares the turns of one scenario, with the correction for the whole set.
 func (s *Set) Compare(first, second []*result.Run) Comparison {
 	most := cmp.Or(s.Max, DefaultSetMax)
-	return trial{minChange: most, maxRegression: most, scenarios: s.Scenarios}.inTurns(first, second)
+	return trial{minChange: most, maxRegression: most, scenarios: s.Scenarios, scenario: s.scenario, accepted: s.Accepted}.inTurns(first, second)
 }
 
 // IsClear reports whether a scenario needs no more turns. It needs more while one operation may be slower, because the other operations
@@ -108,6 +116,7 @@ func (c Comparison) describeSetPass() []string {
 	}
 
 	lines := []string{fmt.Sprintf("a regression above %.4g %% is ruled out in each of %d scenarios, for: %s", 100*c.maxRegression, c.scenarios, decides)}
+	lines[0] += c.exceptAccepted()
 	lines = append(lines, c.describeComparedWork()...)
 	for _, f := range c.leastCertainFigures() {
 		if f.kind == median || f.kind == work {

@@ -34,6 +34,9 @@ type trial struct {
 	testedFigures int
 	// scenarios is the size of the set that the trial belongs to, 0 without a set.
 	scenarios int
+	// scenario begins the names of the figures in a set, for the accepted regressions.
+	scenario string
+	accepted []Regression
 }
 
 // compare is the comparison behind all commands. The given doubts keep a server from passing, but not from being worse.
@@ -100,23 +103,38 @@ func (t trial) corrected(p float64) float64 {
 func (t trial) compareFigures(definitions []definition) []Figure {
 	var figures []Figure
 	for _, d := range definitions {
-		f, known := t.compareFigure(d)
+		f, known := t.compareAfter(figures, d)
 		if !known {
 			continue
 		}
-		f.position = len(figures)
-		switch d.kind {
-		case relativeCPU, cpu:
-			// The definitions begin with these two. The absolute CPU time is a main figure only if the relative one is not known.
-			f.main = len(figures) == 0
-		case median, throughput:
-			// A single operation can have too few requests to rule a regression out.
-			f.main = !f.ofOneOperation && !t.mayStayUnresolved(f, figures)
+
+		if lenient, accepted := t.withAcceptance(d); accepted != nil {
+			wouldFail := f.Verdict == Worse || f.preventsPass()
+			f, _ = lenient.compareAfter(figures, d)
+			f.accepted = accepted
+			f.needsAcceptance = wouldFail
 		}
-		f.tolerated = t.isToleratedChange(f)
+
+		f.tolerated = t.isToleratedChange(f) && !f.needsAcceptance
 		figures = append(figures, f)
 	}
 	return figures
+}
+
+// compareAfter is compareFigure for the figure that follows earlier figures.
+func (t trial) compareAfter(earlier []Figure, d definition) (f Figure, known bool) {
+	f, known = t.compareFigure(d)
+	f.position = len(earlier)
+
+	switch d.kind {
+	case relativeCPU, cpu:
+		// The definitions begin with these two. The absolute CPU time is a main figure only if the relative one is not known.
+		f.main = len(earlier) == 0
+	case median, throughput:
+		// A single operation can have too few requests to rule a regression out.
+		f.main = !f.ofOneOperation && !t.mayStayUnresolved(f, earlier)
+	}
+	return f, known
 }
 
 // mayStayUnresolved reports whether a latency lets a set pass without being resolved. Among so many latencies, one is nearly always too

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/result"
@@ -28,6 +29,8 @@ type Pair struct {
 	Old, New Server
 	// Environment is the machine of the load generator.
 	Environment result.Environment
+	// Start is when the test began.
+	Start time.Time
 }
 
 // Server names one server of a pair.
@@ -95,6 +98,7 @@ type pairFile struct {
 	Schema          int                `json:"schema"`
 	Tool            reports.Tool       `json:"tool"`
 	Scenario        string             `json:"scenario"`
+	Start           time.Time          `json:"start,omitzero"`
 	Old             Server             `json:"old"`
 	New             Server             `json:"new"`
 	Environment     result.Environment `json:"environment"`
@@ -118,12 +122,14 @@ type pairFigure struct {
 	Outcome   compare.Outcome `json:"outcome,omitempty"`
 	Reason    string          `json:"reason,omitempty"`
 	Tolerated string          `json:"tolerated,omitempty"`
+	Accepted  string          `json:"accepted,omitempty"`
+	Main      bool            `json:"main,omitempty"`
 }
 
 func (p Pair) writeJSON(w io.Writer) error {
 	s := p.Summary
 	file := pairFile{
-		Schema: result.Schema, Tool: p.Tool, Scenario: p.Scenario, Old: p.Old, New: p.New, Environment: p.Environment,
+		Schema: result.Schema, Tool: p.Tool, Scenario: p.Scenario, Start: p.Start, Old: p.Old, New: p.New, Environment: p.Environment,
 		Outcome: s.Comparison.Outcome(), Reasons: s.Comparison.Reasons(), Thresholds: s.Thresholds, CleanupFailures: s.CleanupFailures,
 		Figures: []pairFigure{},
 	}
@@ -131,7 +137,7 @@ func (p Pair) writeJSON(w io.Writer) error {
 	for _, row := range s.Comparison.Rows() {
 		f := pairFigure{
 			Old: finite(row.Old), New: finite(row.New), Change: finite(row.New/row.Old - 1), High: finite(row.High), Noise: row.Noise,
-			Outcome: row.Verdict, Reason: row.Reason, Tolerated: row.Tolerated,
+			Outcome: row.Verdict, Reason: row.Reason, Tolerated: row.Tolerated, Accepted: row.Accepted, Main: row.IsMain(),
 		}
 		f.Scenario, f.Name = p.splitName(row)
 		if f.High != nil {

@@ -40,7 +40,7 @@ func TestTheFilesOfAPair(t *testing.T) {
 	g.Expect(json.Unmarshal(content, &file)).To(Succeed())
 	g.Expect(file.Outcome).To(Equal("worse"))
 	g.Expect(file.Figures).To(ContainElements(
-		Equal(map[string]any{"scenario": "reads", "name": "Pushes per request", "old": 0.0, "new": 1.0, "outcome": "worse"}),
+		Equal(map[string]any{"scenario": "reads", "name": "Pushes per request", "old": 0.0, "new": 1.0, "outcome": "worse", "main": true}),
 		And(HaveKeyWithValue("outcome", "same"), HaveKeyWithValue("tolerated", "higher"), HaveKeyWithValue("low", BeNumerically("~", 0.08, 0.001))),
 	))
 }

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/bench/internal/heap"
 	"github.com/nacos-tck/nacos-tck/bench/internal/leak/traffic"
 )
 
@@ -105,6 +105,25 @@ func describe(confirmed []figure, round growth, parts []part) (leaks []compare.L
 	return leaks
 }
 
+// describeWithoutCause returns one leak for classes whose cause was not measured. Its amounts are for the items of all kinds.
+func describeWithoutCause(classes []figure, round growth, kinds []traffic.Kind) compare.Leak {
+	factor := func(f figure) float64 { return round.excess(f) / (1 + round.to[oldSide][f]) }
+	name := slices.MaxFunc(classes, func(a, b figure) int { return cmp.Compare(factor(a), factor(b)) })
+
+	items := 0.0
+	for _, k := range kinds {
+		items += float64(lastRoundFactor * k.Count)
+	}
+
+	leak := compare.Leak{What: string(name), Item: "item of any kind", Old: max(0, round.of(oldSide, name)) / items, New: round.of(newSide, name) / items}
+	for _, f := range classes {
+		if f != name {
+			leak.Others = append(leak.Others, string(f))
+		}
+	}
+	return leak
+}
+
 // mainLeakOf returns the index of the leak that has most objects of a class. Two leaks can both keep sets, for example.
 func mainLeakOf(f figure, causes []part, causesOfLeaks [][]part) (index int) {
 	most := math.Inf(-1)
@@ -131,10 +150,8 @@ func overlap(f figure, causes, known []part) bool {
 			common++
 		}
 	}
-	return 2*common > max(len(causes), len(known)) || (common > 0 && classOfJDK.MatchString(string(f)))
+	return 2*common > max(len(causes), len(known)) || (common > 0 && heap.IsOfJDK(string(f)))
 }
-
-var classOfJDK = regexp.MustCompile(`^java\.|^[a-z]+\[`)
 
 func newLeak(f figure, round growth, causes []part) compare.Leak {
 	var kinds []traffic.Kind

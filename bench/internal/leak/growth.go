@@ -56,6 +56,9 @@ func (g growth) limit(f figure) float64 {
 
 func (g growth) exceeds(f figure) bool { return g.excess(f) > g.limit(f) && !g.isRenamed(f) }
 
+// isExcusedAsRenamed reports whether a class would exceed its limit, if no class of the old server grew alike.
+func (g growth) isExcusedAsRenamed(f figure) bool { return g.excess(f) > g.limit(f) && g.isRenamed(f) }
+
 // mayBeHidden reports whether the old server has shrunk, and the figure would exceed its limit if the new server had freed as much.
 // The shrinking matters if the excess is below the limit, or if much of the excess is hidden:
 // the next round would then seem to grow faster.

@@ -1,7 +1,8 @@
 // Package leak compares what two servers keep after ever new items have come and gone.
 //
 // A search has up to three rounds. The first round finds the figures in which the new server has grown more. Only such suspects cause
-// a second round, and then a third round of twice the size, which also finds the kinds of items that are the cause.
+// a second round, and then a third round of twice the size, which also finds the cause: from heap dumps the field that holds
+// the objects, and otherwise from a reading after each kind of items.
 package leak
 
 import (
@@ -9,6 +10,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -39,18 +42,26 @@ type sender interface {
 
 // Search is a search for leaks that has begun.
 type Search struct {
+	// Out is a directory for the lists that the lines of the search cut. It may be empty.
+	Out string
+
 	clients [2]sender
 	read    func(context.Context) (readings, error)
+	// dump may be nil. It is only called if the objects of both servers are counted.
+	dump    func(context.Context) (censuses, error)
 	notify  func(string)
 	kinds   []traffic.Kind
 	cleanUp time.Duration
 	// isSameRelease is true if the new server must accept all items that the old server accepts.
 	isSameRelease bool
+	// releases has the version of each server that is a release of Nacos, and otherwise "".
+	releases [2]string
 
 	// first is the growth until the end of the first round, at firstEnd. That time is zero if the search cannot go on.
 	first    growth
 	firstEnd time.Time
 	outcome  compare.Leaks
+	lists    []string
 	// hasExceededLimit is true once a figure has exceeded its limit in all three rounds.
 	hasExceededLimit bool
 }
@@ -60,6 +71,11 @@ type Search struct {
 func Begin(ctx context.Context, servers [2]Server, isRequired bool, notify func(string)) *Search {
 	s := &Search{notify: notify, cleanUp: cleanUpTime}
 	s.isSameRelease = servers[oldSide].Source.Target().Version == servers[newSide].Source.Target().Version
+	for side, server := range servers {
+		if target := server.Source.Target(); target.IsRelease {
+			s.releases[side] = target.Version
+		}
+	}
 
 	g, notes, err := newGauge(ctx, servers)
 	if err == nil {
@@ -78,6 +94,9 @@ func Begin(ctx context.Context, servers [2]Server, isRequired bool, notify func(
 	s.clients = [2]sender{clients[oldSide], clients[newSide]}
 	s.read = g.read
 	s.outcome.Notes = notes
+	s.dump = func(ctx context.Context) (censuses, error) {
+		return takeCensuses(ctx, [2]fixtures.Source{servers[oldSide].Source, servers[newSide].Source})
+	}
 
 	notify("leaks: clients stop reading, then new items come and go")
 	s.testStall(ctx, clients)
@@ -108,6 +127,12 @@ func (s *Search) Finish(ctx context.Context) compare.Leaks {
 			c.Close()
 		}
 	}
+
+	if s.Out != "" {
+		if err := s.writeLists(filepath.Join(s.Out, listsFile)); err != nil {
+			s.note("the lists of the search for leaks are not kept: " + err.Error())
+		}
+	}
 	return s.outcome
 }
 
@@ -129,10 +154,13 @@ func (s *Search) judge(ctx context.Context) error {
 
 	hidden := filter(grown, func(f figure) bool { return first.differs(f) && !first.exceeds(f) })
 	if len(hidden) > 0 {
-		s.note("could have gone unseen: a leak of what both servers have kept, and the old server more: " + nameFigures(hidden))
+		s.note("could have gone unseen: a leak of what both servers have kept, and the old server more: " + s.name(hidden, first))
+	}
+	if renamed := filter(grown, first.isExcusedAsRenamed); len(renamed) > 0 {
+		s.note("could have gone unseen: a leak of what only the new server has, but grows like a class of the old server: " + s.name(renamed, first))
 	}
 
-	found, err := s.confirm(ctx, first.to, suspects)
+	found, err := s.confirm(ctx, first, suspects)
 	s.outcome.Found = append(s.outcome.Found, found...)
 	if err == nil && !s.hasExceededLimit {
 		s.note(describeLimits(first, s.kinds))
@@ -141,19 +169,23 @@ func (s *Search) judge(ctx context.Context) error {
 }
 
 // confirm returns the leaks among the suspects.
-func (s *Search) confirm(ctx context.Context, now readings, suspects []figure) ([]compare.Leak, error) {
+func (s *Search) confirm(ctx context.Context, first growth, suspects []figure) ([]compare.Leak, error) {
 	if len(suspects) == 0 {
 		return nil, nil
 	}
 
-	s.notify("leaks: the new server has kept more, so a second round follows: " + nameFigures(suspects))
-	second, suspects, err := s.judgeSecondRound(ctx, now, suspects)
+	s.notify("leaks: the new server has kept more, so a second round follows: " + s.name(suspects, first))
+	second, suspects, err := s.judgeSecondRound(ctx, first.to, suspects)
 	if err != nil || len(suspects) == 0 {
 		return nil, err
 	}
 
-	s.notify("leaks: it has kept more again, so a larger round looks for the cause: " + nameFigures(suspects))
-	parts, err := s.sendLastRound(ctx, second.to)
+	s.notify("leaks: it has kept more again, so a larger round looks for the cause: " + s.name(suspects, second))
+	before, hasDumps := s.takeDumps(ctx, suspects, second.to)
+
+	// A reading after each kind takes minutes in a JVM, so only the figures that no dump explains get it.
+	needsParts := !hasDumps || slices.ContainsFunc(suspects, func(f figure) bool { return !f.isClass() })
+	parts, err := s.sendLastRound(ctx, second.to, needsParts)
 	if err != nil {
 		return nil, err
 	}
@@ -162,7 +194,43 @@ func (s *Search) confirm(ctx context.Context, now readings, suspects []figure) (
 		return nil, err
 	}
 
-	return describe(s.judgeLastRound(second, last, suspects), last, parts), nil
+	confirmed := s.judgeLastRound(second, last, suspects)
+	var leaks []compare.Leak
+	if hasDumps {
+		leaks, confirmed = s.findHolders(ctx, before, confirmed, last)
+	}
+
+	if len(confirmed) > 0 && !needsParts {
+		return append(leaks, describeWithoutCause(confirmed, last, s.kinds)), nil
+	}
+	return append(leaks, describe(confirmed, last, parts)...), nil
+}
+
+// takeDumps takes dumps if a figure is a class. They only name a cause, so their failure is no reason against a verdict.
+func (s *Search) takeDumps(ctx context.Context, figures []figure, now readings) (heaps censuses, isTaken bool) {
+	if s.dump == nil || !slices.ContainsFunc(figures, figure.isClass) {
+		return heaps, false
+	}
+
+	err := cmp.Or(now[oldSide].checkSizeOfDump(), now[newSide].checkSizeOfDump())
+	if err == nil {
+		heaps, err = s.dump(ctx)
+	}
+	if err != nil {
+		s.note("not known: the fields that hold the objects: " + err.Error())
+	}
+	return heaps, err == nil
+}
+
+// findHolders returns the leaks that the dumps explain, and the other confirmed figures.
+func (s *Search) findHolders(ctx context.Context, before censuses, confirmed []figure, last growth) (leaks []compare.Leak, others []figure) {
+	after, isTaken := s.takeDumps(ctx, confirmed, last.to)
+	if !isTaken {
+		return nil, confirmed
+	}
+
+	leaks, unexplained := holdings{before, after}.leaks(filter(confirmed, figure.isClass), last)
+	return leaks, filter(confirmed, func(f figure) bool { return !f.isClass() || slices.Contains(unexplained, f) })
 }
 
 // judgeLastRound gets the figures that have exceeded their limits in all rounds, and returns the figures that are leaks.
@@ -180,9 +248,9 @@ func (s *Search) judgeLastRound(before, last growth, exceeding []figure) (confir
 	// A cache of objects or memory may still be filling. No healthy pool has so many threads, sockets or files.
 	const slower = "grew in each round, but slower than the number of items: "
 	if resources := filter(exceeding, figure.isResource); len(resources) > 0 {
-		s.doubt(errors.New("the new server may leak what " + slower + nameFigures(resources)))
+		s.doubt(errors.New("the new server may leak what " + slower + s.name(resources, last)))
 	} else {
-		s.note("could have gone unseen: a leak of what " + slower + nameFigures(exceeding))
+		s.note("could have gone unseen: a leak of what " + slower + s.name(exceeding, last))
 	}
 	return nil
 }
@@ -198,7 +266,7 @@ func (s *Search) judgeSecondRound(ctx context.Context, from readings, suspects [
 		return round, exceeding, err
 	}
 
-	s.notify("leaks: the clean-up after the scenarios may have hidden a leak, so that round runs again: " + nameFigures(hidden))
+	s.notify("leaks: the clean-up after the scenarios may have hidden a leak, so that round runs again: " + s.name(hidden, round))
 	if err := s.sendSecondRound(ctx); err != nil {
 		return growth{}, nil, err
 	}
@@ -234,7 +302,7 @@ func (s *Search) readUntilSettled(
 		}
 
 		if look == 0 {
-			s.notify(fmt.Sprintf("leaks: waiting up to %s for the clean-up of %s", longest.Round(time.Second), nameFigures(open)))
+			s.notify(fmt.Sprintf("leaks: waiting up to %s for the clean-up of %s", longest.Round(time.Second), s.name(open, round)))
 		}
 		poll.Sleep(ctx, min(longest/looks, time.Until(end)))
 	}
@@ -257,13 +325,6 @@ func describeLimits(g growth, kinds []traffic.Kind) string {
 		limits = append(limits, fmt.Sprintf("%.0f objects of a rare class, %.0f strings", noiseOfClass.fixed, g.limit("java.lang.String")))
 	}
 	return fmt.Sprintf("%d items of %d kinds came and went, with no new leak above: %s", items, len(kinds), strings.Join(limits, ", "))
-}
-
-func nameFigures(figures []figure) string {
-	if len(figures) == 1 {
-		return string(figures[0])
-	}
-	return fmt.Sprintf("%s and %d more", figures[0], len(figures)-1)
 }
 
 func notCompared(what, reason string) string {

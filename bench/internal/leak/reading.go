@@ -11,6 +11,7 @@ import (
 
 	"github.com/prometheus/procfs"
 
+	"github.com/nacos-tck/nacos-tck/bench/internal/heap"
 	"github.com/nacos-tck/nacos-tck/bench/internal/inspect"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 )
@@ -68,9 +69,11 @@ type javaCommand struct {
 	parse   func(reading, string) error
 }
 
+var histogramCommand = javaCommand{"live objects", []string{"GC.class_histogram"}, reading.addHistogram}
+
 // javaCommands begin with the histogram, whose full collection frees direct buffers and files too.
 var javaCommands = []javaCommand{
-	{"live objects", []string{"GC.class_histogram"}, reading.addHistogram},
+	histogramCommand,
 	{"direct memory", []string{"VM.native_memory", "summary", "scale=KB"}, reading.addNativeMemory},
 }
 
@@ -109,31 +112,14 @@ func (r reading) addHistogram(output string) error {
 			r[liveHeap] += float64(size) / 1000
 			return nil
 		case len(fields) > 3 && !fillerClass.MatchString(fields[3]):
-			r[className(fields[3])] += float64(count)
+			r[figure(heap.ClassName(fields[3]))] += float64(count)
 		}
 	}
 	return fmt.Errorf("expected a whole histogram of classes from jcmd, found %.80q", output)
 }
 
-var (
-	// fillerClass matches the objects with which the collector fills gaps.
-	fillerClass = regexp.MustCompile(`jdk\.internal\.vm\.Filler`)
-	// generatedPart matches what differs between processes in the names of generated classes.
-	generatedPart = regexp.MustCompile(`(\$\$Lambda|CGLIB|\$Proxy|Generated\w+Accessor|jdk\.proxy)[$\d][$\da-f]*|/\w+$`)
-	primitives    = map[string]string{"B": "byte", "C": "char", "D": "double", "F": "float", "I": "int", "J": "long", "S": "short", "Z": "boolean"}
-)
-
-// className returns a name as in Java's source code.
-func className(name string) figure {
-	element := strings.TrimLeft(name, "[")
-	dimensions := len(name) - len(element)
-	if primitive, isPrimitive := primitives[element]; isPrimitive && dimensions > 0 {
-		element = primitive
-	} else if dimensions > 0 {
-		element = strings.TrimSuffix(strings.TrimPrefix(element, "L"), ";")
-	}
-	return figure(generatedPart.ReplaceAllString(element, "$1") + strings.Repeat("[]", dimensions))
-}
+// fillerClass matches the objects with which the collector fills gaps.
+var fillerClass = regexp.MustCompile(`jdk\.internal\.vm\.Filler`)
 
 // TrackingOption makes a JVM count its direct memory, including the buffers that Netty hides from Java's own counter.
 const TrackingOption = "-XX:NativeMemoryTracking=summary"

@@ -11,6 +11,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/internal/leak/traffic"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 // stage says what a failure means. Another release may lack the requests of a trial, but must go on serving what it has accepted.
@@ -81,6 +82,9 @@ func (s *Search) sendSupported(ctx context.Context, kinds []traffic.Kind, at sta
 			return nil
 		case s.isNewFailure(errs, at):
 			s.doubt(errs[newSide])
+		case isTooOldFor(k, s.releases, errs):
+			reason := "Nacos has them only since " + k.Since()
+			leftOut[reason] = append(leftOut[reason], k)
 		default:
 			const reason = "a server does not accept them"
 			leftOut[reason] = append(leftOut[reason], k)
@@ -92,6 +96,17 @@ func (s *Search) sendSupported(ctx context.Context, kinds []traffic.Kind, at sta
 		s.note(notCompared("leaks for each "+nameKinds(leftOut[reason]), reason))
 	}
 	return accepted
+}
+
+// isTooOldFor reports whether the release of each server that has refused a kind explains that. A fork may have the kind anyway.
+func isTooOldFor(k traffic.Kind, releases [2]string, errs failures) bool {
+	for side, version := range releases {
+		isTooOld := version != "" && k.Since() != "" && release.Compare(version, k.Since()) < 0
+		if errs[side] != nil && !isTooOld {
+			return false
+		}
+	}
+	return true
 }
 
 // isNewFailure reports whether only the new server has failed, and no other release explains that.
@@ -108,13 +123,16 @@ func (s *Search) sendSecondRound(ctx context.Context) error {
 	return nil
 }
 
-// sendLastRound reads the servers after each kind.
-func (s *Search) sendLastRound(ctx context.Context, before readings) (parts []part, err error) {
+// sendLastRound can read the servers after each kind.
+func (s *Search) sendLastRound(ctx context.Context, before readings, needsParts bool) (parts []part, err error) {
 	const timeToNoticeDisconnections = 200 * time.Millisecond
 	for _, k := range s.kinds {
 		items := lastRoundFactor * k.Count
 		if err := s.send(ctx, k, items).first(); err != nil {
 			return nil, err
+		}
+		if !needsParts {
+			continue
 		}
 
 		poll.Sleep(ctx, timeToNoticeDisconnections)

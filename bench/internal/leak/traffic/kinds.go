@@ -23,6 +23,9 @@ type Kind struct {
 // Way returns the transport and the way to leave: "gRPC, disconnected".
 func (k Kind) Way() string { return string(k.over) + ", " + string(k.leaving) }
 
+// Since returns the first release of Nacos with such items, or "" if that says nothing about a refusal.
+func (k Kind) Since() string { return k.row.since }
+
 type transport string
 
 const (
@@ -56,6 +59,7 @@ type row struct {
 	item  string
 	count int
 	ways  []way
+	since string
 	// Each step is sent for all items before the next step. Only deleted items get the steps of remove.
 	create, remove []step
 	// beforeEnd deletes the data that would outlast a connection that ends.
@@ -148,16 +152,16 @@ var table = []row{
 		remove: []step{deletePermission, once(deleteRole), once(deleteUser)},
 	},
 	{
-		item: "lock", count: few, ways: allOverGRPC, needsDisposable: true,
+		item: "lock", since: "3.0.0", count: few, ways: allOverGRPC, needsDisposable: true,
 		create: []step{acquireLock}, remove: []step{releaseLock},
 	},
 	{
-		item: "fuzzy watch", count: few, perConnection: 1, ways: []way{{overGRPC, disconnected}},
+		item: "fuzzy watch", since: "3.0.0", count: few, perConnection: 1, ways: []way{{overGRPC, disconnected}},
 		create: []step{watchServices(sharedPattern, wire.WatchServices), watchConfigs(sharedPattern, wire.WatchServices)},
 	},
 	{
 		// These patterns use up the limit of the server for a minute.
-		item: "pattern of a fuzzy watch", count: few, ways: []way{{overGRPC, deleted}}, needsDisposable: true,
+		item: "pattern of a fuzzy watch", since: "3.0.0", count: few, ways: []way{{overGRPC, deleted}}, needsDisposable: true,
 		create: []step{watchServices(ownPattern, wire.WatchServices), watchConfigs(ownPattern, wire.WatchServices)},
 		remove: []step{watchServices(ownPattern, wire.CancelWatchServices), watchConfigs(ownPattern, wire.CancelWatchServices)},
 	},
@@ -200,6 +204,11 @@ var table = []row{
 	{
 		item: "updated instance", count: few, ways: deletedOverHTTP,
 		create: []step{register, updateInstance}, remove: []step{deregister}, undo: []step{deleteService, deregister},
+	},
+	{
+		// Nacos stores the update apart from the instance, and must remove it on each way in which the instance goes.
+		item: "updated instance", count: few, ways: []way{{overHTTP, expired}}, needsDisposable: true,
+		create: []step{register, updateInstance},
 	},
 	{
 		item: "persistent instance", count: few, ways: deletedOverBoth,

@@ -18,6 +18,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/bench"
+	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
 	"github.com/nacos-tck/nacos-tck/bench/report"
@@ -42,8 +43,11 @@ type benchFlags struct {
 	pods   podFlags
 	most   float64 // --max of bench pair
 	pids   []int   // --server-pid of bench pair
-	// unsupported are the declarations in --expectations of bench pair.
+	// unsupported and accepted are the declarations in --expectations of bench pair.
 	unsupported []string
+	accepted    []compare.Regression
+	// starts is nil unless nacos-tck has started both servers of a pair.
+	starts *starts
 
 	meters    [2]*meter.Meter // of the server, or of both of a pair
 	again     string          // the command that repeats the test, if bench run cannot
@@ -239,7 +243,12 @@ func (f *benchFlags) runAndRead(test func() error, read func(directory string) e
 }
 
 // use opens a target for a scenario.
-func (f *benchFlags) use(c *cobra.Command, t cli.TargetFlags, s *scenario.Scenario, run func(fixtures.Source) error) (err error) {
+func (f *benchFlags) use(c *cobra.Command, t cli.TargetFlags, s *scenario.Scenario, run func(fixtures.Source) error) error {
+	return f.useServers(c, t, s, func(servers *target.Servers, _ time.Duration) error { return run(servers.Source) })
+}
+
+// useServers is use, and also tells how long it took until the servers were ready.
+func (f *benchFlags) useServers(c *cobra.Command, t cli.TargetFlags, s *scenario.Scenario, run func(*target.Servers, time.Duration) error) (err error) {
 	if f.Timeout < 0 || f.Timeout > time.Hour {
 		return exit.Usage("--timeout: expected a time such as 30s, at most 1h, found %s", f.Timeout)
 	}
@@ -250,7 +259,8 @@ func (f *benchFlags) use(c *cobra.Command, t cli.TargetFlags, s *scenario.Scenar
 		return err
 	}
 	o := target.Options{Use: target.Load, LogDir: f.out, Authentication: s.Authentication}
-	return t.Use(c, o, func(servers *target.Servers) error { return run(servers.Source) })
+	began := time.Now()
+	return t.Use(c, o, func(servers *target.Servers) error { return run(servers, time.Since(began)) })
 }
 
 // confirm says if a scenario creates much on a server that stays, and asks on a terminal.

@@ -17,7 +17,7 @@ func newHistory() *cobra.Command {
 
 DIRECTORY belongs to a git repository. It has one small file for each result, so branches merge without conflicts. Use one
 directory for each server. Only results of the same scenario, load, kind of target and kind of machine are compared,
-by the figures of "nacos-tck bench compare".
+by the figures of "nacos-tck bench compare". The result of a pair keeps its own verdict.
 
 Exit codes with --fail-on-change: 1 if the server has become worse, 2 if there are too few valid results to tell.`,
 		Example: `  nacos-tck bench --process 'my-server --port {port}' --out results
@@ -45,7 +45,7 @@ Exit codes with --fail-on-change: 1 if the server has become worse, 2 if there a
 		},
 	}
 	c.Flags().SortFlags = false
-	c.Flags().StringVar(&add, "add", "", "add the result in this `directory` (bench --out) to the result history")
+	c.Flags().StringVar(&add, "add", "", "add the result in this `directory` (--out of bench or bench pair) to the result history")
 	c.Flags().StringVar(&commit, "commit", "", "`commit` of the server that was tested; default: that of the git repository here")
 	c.Flags().BoolVar(&o.JSON, "json", false, "print all figures and change points as JSON")
 	c.Flags().StringVar(&o.Page, "html", "", "write a page with a chart for each figure to a `file`")

@@ -25,7 +25,7 @@ import (
 )
 
 func newPair() *cobra.Command {
-	var a, b, most, expectations string
+	var a, b, base, most, expectations string
 	var turns int
 	var leaks bool
 	f := benchFlags{}
@@ -34,17 +34,17 @@ func newPair() *cobra.Command {
 		Short: "Compare two servers in one test",
 		Long: `Compare two servers in one test. They get the same requests alternately, so that changes of the machine affect both.
 The default scenario is everyday. Without --duration and --turns, the test ends when it has found a difference or ruled out one
-above --max: after 20 seconds to 5 minutes of load. The figures are those of "nacos-tck bench compare", with --a as the old server.
+above --max: after 20 seconds to 5 minutes of load. The figures are those of "nacos-tck bench compare", and the time until a server is ready.
 
 "all" runs a fixed set with every operation, small and large data, and authentication, and searches for leaks, in 10 to 20 minutes.
 It gives one verdict, and allows 10%. --rate then applies to the cheapest requests, and --duration is the total.
 
-Each server is a URL or a list of them, a distribution, an image with its tag, a shell command with {port}, or a release line of
-the reference server. The other flags apply to each server that can have them.
+Name the old server with --base and the new server with the flags of a target, or name them with --a and --b. Each of these three takes
+URLs, a distribution, an image, a shell command with {port}, or a release line of the reference server. Other flags apply to both servers.
 
 Exit codes: 0 if the second server is not worse, 1 if it is or misses a threshold, 2 if that is neither shown nor ruled out.
 An API or an operation that only the second server lacks makes it worse, unless a later release has removed that API.`,
-		Example: `  nacos-tck bench pair all --a nacos-server-2.5.1.zip --b nacos-server-3.0.3.zip
+		Example: `  nacos-tck bench pair all --base nacos-server-2.5.1.zip --dist nacos-server-3.0.3.zip
   nacos-tck bench pair --a 'old/nacos-tck serve --port {port}' --b 'new/nacos-tck serve --port {port}'`,
 		Args: optionalScenario,
 		RunE: func(c *cobra.Command, args []string) (err error) {
@@ -53,14 +53,15 @@ An API or an operation that only the second server lacks makes it worse, unless 
 					return err
 				}
 			}
-			if a == "" || b == "" {
-				return exit.Usage("expected two servers: name them with --a and --b")
+			servers, err := f.serversOfPair(a, b, base)
+			if err != nil {
+				return err
 			}
-			if f.unsupported, err = readUnsupported(expectations); err != nil {
+			if err := f.readExpectations(expectations); err != nil {
 				return err
 			}
 			if scenarioName(args) == scenario.SetName {
-				return f.second.advise(f.pairSet(c, f.target.Pair(a, b), leaks))
+				return f.second.advise(f.pairSet(c, servers, leaks))
 			}
 			if leaks {
 				return exit.Usage("--leaks: expected %q, found a single scenario: leave the flag out, or use bench pair all", scenario.SetName)
@@ -73,10 +74,11 @@ An API or an operation that only the second server lacks makes it worse, unless 
 				turns = 0
 			}
 			f.Duration = cmp.Or(f.Duration, 2*time.Minute)
-			return f.second.advise(f.pair(c, scenarioName(args), f.target.Pair(a, b), turns))
+			return f.second.advise(f.pair(c, scenarioName(args), servers, turns))
 		},
 	}
 	c.Flags().SortFlags = false
+	c.Flags().StringVar(&base, "base", "", "the old `build`, to compare the target with")
 	c.Flags().StringVar(&a, "a", "", "the first `server`")
 	c.Flags().StringVar(&b, "b", "", "the second `server`")
 	f.second.register(c.Flags())
@@ -86,27 +88,53 @@ An API or an operation that only the second server lacks makes it worse, unless 
 	c.Flags().IntVar(&turns, "turns", 40, "`number` of parts of a test with a fixed length, each of which compares the servers once")
 	c.Flags().StringVar(&most, "max", "", "largest `percentage` by which --b may be worse; by default a proven 2% fails, and a pass proves less than 5%")
 	c.Flags().BoolVar(&leaks, "leaks", false, "let \"all\" search for leaks even on running servers, which it can exhaust; =false: on no server")
-	c.Flags().StringVar(&expectations, "expectations", "", "`file` that declares what the servers cannot do as unsupported")
+	c.Flags().StringVar(&expectations, "expectations", "", "`file` with accepted regressions, and with what the servers do not support")
 	c.Flags().IntSliceVar(&f.pids, "server-pid", nil, "`ids` of the processes of the running servers on this machine (Linux): 4711,4712")
 	c.Flags().StringVar(&f.out, "out", "", "write report.html, comparison.json, summary.md, junit.xml and the output of the servers to a `directory`")
 	f.registerThresholds(c.Flags())
 	f.registerCommon(c.Flags())
-	f.target.RegisterAccess(c)
-	f.target.RegisterStart(c)
+	f.target.Register(c)
 	return c
 }
 
-// readUnsupported returns nothing without a file.
-func readUnsupported(file string) ([]string, error) {
+// serversOfPair returns the old and the new server. An empty name, such as a variable of CI that is not set, counts as missing.
+func (f *benchFlags) serversOfPair(a, b, base string) (servers [2]target.Spec, err error) {
+	hasTarget := !f.target.IsReference()
+	switch {
+	case a+b != "" && (base != "" || hasTarget):
+		return servers, exit.Usage("expected either --a and --b, or --base and the flags of a target, found both")
+	case a != "" && b != "":
+		return f.target.Pair(a, b), nil
+	case base == "" || !hasTarget:
+		return servers, exit.Usage("expected two servers: name them with --a and --b, or with --base and one of --dist, --image, --process and --target")
+	}
+
+	tested, old := f.target.Against(base)
+	if !old.IsOwned() && old.Server() == tested.Server() {
+		return servers, exit.Usage("--base: expected another server than the tested server, found %s for both", f.target.Hide(base))
+	}
+	if !old.IsReference() {
+		old.Line = tested.Line
+	}
+	return [2]target.Spec{old, tested}, nil
+}
+
+// readExpectations does nothing without a file.
+func (f *benchFlags) readExpectations(file string) error {
 	if file == "" {
-		return nil, nil
+		return nil
 	}
 
 	known, err := fixtures.LoadExpectations(file)
 	if err != nil {
-		return nil, exit.With(reports.ExitUsage, err)
+		return exit.With(reports.ExitUsage, err)
 	}
-	return known.DeclaresUnsupported(), nil
+
+	f.unsupported = known.DeclaresUnsupported()
+	for _, r := range known.Regressions {
+		f.accepted = append(f.accepted, compare.Regression{Figures: r.Figures, Limit: r.Fraction(), Reason: r.Reason})
+	}
+	return nil
 }
 
 const (
@@ -185,9 +213,15 @@ func (f *benchFlags) useBoth(c *cobra.Command, a, b cli.TargetFlags, s *scenario
 
 	needsOfA, needsOfB := f.second.needs(s)
 	isFirstOpen := false
-	err = forA.use(c, a, needsOfA, func(first fixtures.Source) error {
+	err = forA.useServers(c, a, needsOfA, func(ofA *target.Servers, startOfA time.Duration) error {
 		isFirstOpen = true
-		return forB.use(c, b, needsOfB, func(second fixtures.Source) error {
+		return forB.useServers(c, b, needsOfB, func(ofB *target.Servers, startOfB time.Duration) error {
+			first := ofA.Source
+			second := ofB.Source
+			if a.IsOwned() && b.IsOwned() {
+				f.starts = newStarts([2]*target.Servers{ofA, ofB}, [2]time.Duration{startOfA, startOfB})
+			}
+
 			if err := bench.CheckProcesses(pids, first, second); err != nil {
 				return exit.Usage("--server-pid: %w", err)
 			}
@@ -205,7 +239,11 @@ func (f *benchFlags) useBoth(c *cobra.Command, a, b cli.TargetFlags, s *scenario
 
 // judgePair runs a comparison, cleans up, and reports.
 func (f *benchFlags) judgePair(c *cobra.Command, a, b fixtures.Source, run func(bench.Options) (compare.Pairs, error)) error {
-	o := bench.Options{Seed: uint64(rand.Uint32()), Timeout: f.Timeout, Max: f.most, PairMeters: f.meters, Unsupported: f.unsupported}
+	start := time.Now()
+	o := bench.Options{
+		Seed: uint64(rand.Uint32()), Timeout: f.Timeout, Max: f.most, Accepted: f.accepted,
+		PairMeters: f.meters, PairOut: f.out, Unsupported: f.unsupported,
+	}
 	var cleaners []*fixtures.Cleaner
 	for _, source := range []fixtures.Source{a, b} {
 		cleaners = append(cleaners, fixtures.NewCleaner(c.Context(), 0, source.Target().All()...))
@@ -219,6 +257,17 @@ func (f *benchFlags) judgePair(c *cobra.Command, a, b fixtures.Source, run func(
 			cli.Notifier(c)(sentence)
 		}
 	}
+
+	if err == nil && c.Context().Err() == nil && f.starts != nil {
+		var errStop error
+		pairs.Comparison, errStop = f.starts.addTo(c.Context(), pairs.Comparison, compare.Rules{Max: f.most, Accepted: f.accepted}, cli.Notifier(c))
+		if errStop != nil {
+			cli.Notifier(c)(errStop.Error())
+			summary.CleanupFailures = append(summary.CleanupFailures, errStop.Error())
+		}
+	}
+	pairs.Comparison = pairs.Comparison.WithUnused(f.accepted)
+
 	switch {
 	case c.Context().Err() != nil:
 		return exit.With(reports.ExitInterrupted, errors.New("interrupted: the servers are not compared"))
@@ -231,7 +280,7 @@ func (f *benchFlags) judgePair(c *cobra.Command, a, b fixtures.Source, run func(
 	}
 
 	files := report.Pair{
-		Summary: summary, Tool: cli.ThisTool(), Scenario: scenarioName(c.Flags().Args()), Environment: result.ThisEnvironment(),
+		Summary: summary, Tool: cli.ThisTool(), Scenario: scenarioName(c.Flags().Args()), Environment: result.ThisEnvironment(), Start: start,
 		Old: report.Server{Name: a.Target().Name, Version: a.Target().Version},
 		New: report.Server{Name: b.Target().Name, Version: b.Target().Version},
 	}

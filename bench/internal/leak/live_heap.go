@@ -1,0 +1,129 @@
+package leak
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/bench/internal/inspect"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+)
+
+const (
+	histogramFile = "histogram.txt"
+	mebibyte      = 1 << 20
+	// largestDump is in kB of live objects. A larger dump would take minutes, and much of a small disk.
+	largestDump = 500_000
+)
+
+// CompareLiveHeaps adds the level of the live heap to the comparison of two JVMs that nacos-tck has started. It must follow all timed
+// requests. If out is not empty, its folders a and b get the histograms of the classes.
+func CompareLiveHeaps(ctx context.Context, c compare.Comparison, rules compare.Rules, sources [2]fixtures.Source, out string) compare.Comparison {
+	for _, source := range sources {
+		if _, err := inspect.JVMs(source); errors.Is(err, inspect.ErrNoJVM) {
+			return c
+		}
+	}
+
+	level, err := judgeLiveHeaps(ctx, rules, func(ctx context.Context) (censuses, error) {
+		if err := onBoth(func(side int) error { return keepHistogram(ctx, sources[side], out, side) }).first(); err != nil {
+			return censuses{}, err
+		}
+		return takeCensuses(ctx, sources)
+	})
+	if err != nil {
+		return c.WithNotes(notCompared("the live heap", err.Error()))
+	}
+	return c.WithLevel(level)
+}
+
+// keepHistogram returns an error for a heap that is too large for a dump.
+func keepHistogram(ctx context.Context, source fixtures.Source, out string, side int) error {
+	var text strings.Builder
+	command := histogramCommand
+	command.parse = func(r reading, output string) error {
+		text.WriteString(output)
+		return r.addHistogram(output)
+	}
+
+	all := reading{}
+	if err := all.addJVMs(ctx, source, command); err != nil {
+		return err
+	}
+
+	if out != "" {
+		if err := writeFile(filepath.Join(out, []string{"a", "b"}[side], histogramFile), text.String()); err != nil {
+			return err
+		}
+	}
+	return all.checkSizeOfDump()
+}
+
+func (r reading) checkSizeOfDump() error {
+	if r[liveHeap] > largestDump {
+		return errors.New("it has more than 500 MB of live objects, which is too much for a heap dump")
+	}
+	return nil
+}
+
+func writeFile(path, content string) error {
+	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+		return err
+	}
+	return os.WriteFile(path, []byte(content), 0o644)
+}
+
+// judgeLiveHeaps waits for the clean-up if the data of the test may explain a difference: the timers of two servers fire at different moments.
+func judgeLiveHeaps(ctx context.Context, rules compare.Rules, take func(context.Context) (censuses, error)) (compare.Level, error) {
+	const bytesOfData = 256 // for each object; its strings and maps have far less
+
+	heaps, err := take(ctx)
+	if err != nil {
+		return compare.Level{}, err
+	}
+
+	level := heaps.level(rules)
+	withoutData := level
+	withoutData.New -= max(0, heaps.objects(newSide)-heaps.objects(oldSide)) * bytesOfData / mebibyte
+	if !level.Exceeds() || withoutData.Exceeds() {
+		return level, nil
+	}
+
+	poll.Sleep(ctx, cleanUpTime)
+	heaps, err = take(ctx)
+	return heaps.level(rules), err
+}
+
+func (c censuses) objects(side int) (count float64) {
+	for _, classes := range c[side] {
+		for _, amount := range classes {
+			count += float64(amount.Objects)
+		}
+	}
+	return count
+}
+
+func (c censuses) level(rules compare.Rules) compare.Level {
+	var bytes [2]int64
+	for side, census := range c {
+		for holder := range census {
+			bytes[side] += census.LiveBytes(holder)
+		}
+	}
+
+	level := rules.LiveHeap(float64(bytes[oldSide])/mebibyte, float64(bytes[newSide])/mebibyte)
+	largest := (bytes[newSide] - bytes[oldSide]) / 2
+	for _, holder := range slices.Sorted(maps.Keys(c[newSide])) {
+		if excess := c[newSide].LiveBytes(holder) - c[oldSide].LiveBytes(holder); excess > largest {
+			largest = excess
+			level.Holder = holder
+		}
+	}
+	return level
+}
