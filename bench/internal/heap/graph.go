@@ -84,8 +84,8 @@ func (g *graph) findLive() []bool {
 		reach(id)
 	}
 
-	for next := 0; next < len(open); next++ {
-		for _, r := range g.referencesOf(open[next]) {
+	for ; len(open) > 0; open = open[1:] {
+		for _, r := range g.referencesOf(open[0]) {
 			if !r.isWeak() {
 				reach(r.to)
 			}
@@ -197,10 +197,10 @@ func (g *graph) spread(claims []claim, holders []string) {
 		give(c.to, c.holder)
 	}
 
-	for next := 0; next < len(open); next++ {
-		for _, r := range g.referencesOf(open[next]) {
+	for ; len(open) > 0; open = open[1:] {
+		for _, r := range g.referencesOf(open[0]) {
 			if !r.isWeak() {
-				give(r.to, holders[open[next]])
+				give(r.to, holders[open[0]])
 			}
 		}
 	}
