@@ -38,7 +38,7 @@ func TestEachKindOfDataThatASnapshotLacksFailsTheReadBack(t *testing.T) {
 			run := simulate(t, servers, shipped(t, "kill-all"), withReadBack)
 
 			// No known defect excuses a reference server, but the reason code names the defect that would.
-			expectVerdict(t, run, invariant.ReadBack, reports.Fail, "not-kept switches-not-loaded hidden-after-snapshot")
+			expectVerdict(t, run, invariant.ReadBack, reports.Fail, "not-kept switches-not-loaded hidden-after-snapshot quota-not-copied")
 			NewWithT(t).Expect(console(run)).To(MatchRegexp(`at node \d, .*\(after the kill of nodes 0, 1, 2\)`))
 		})
 	}

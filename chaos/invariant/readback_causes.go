@@ -19,6 +19,10 @@ const (
 	ExpiredEarly = "expired-early"
 	// BatchNotCopied means that the nodes differ in a batch of instances that has replaced a single instance.
 	BatchNotCopied = "batch-not-copied"
+	// QuotaNotCopied means that the nodes differ in a quota.
+	QuotaNotCopied = "quota-not-copied"
+	// TypeNotCached means that a node serves an imported or cloned configuration with another type.
+	TypeNotCached = "type-not-cached"
 )
 
 // causesOfFindings has the reason codes with the findings that each explains. The first row that applies counts.
@@ -34,6 +38,13 @@ var causesOfFindings = []struct {
 	}},
 	{BatchNotCopied, func(_ examination, f readback.Finding) bool {
 		return wrote(f, "register") && wrote(f, "register-batch")
+	}},
+	{QuotaNotCopied, func(_ examination, f readback.Finding) bool {
+		return slices.Contains([]string{"get-capacity", "get-group-capacity"}, readback.OperationOf(f.Read))
+	}},
+	{TypeNotCached, func(_ examination, f readback.Finding) bool {
+		isOfType := differsOnlyIn(f, "contentType", "header Config-Type", "header Content-Type")
+		return isOfType && isServedFromCache(f) && wrote(f, "import-config", "clone-config")
 	}},
 	{RemovalNotLoaded, func(e examination, f readback.Finding) bool {
 		isDeletion := slices.Contains([]string{"deregister", "deregister-persistent"}, readback.OperationOf(f.Write))
@@ -82,7 +93,7 @@ func wrote(f readback.Finding, operations ...string) bool {
 // differsOnlyIn reports whether a wrong answer has all entries of the expected answer, and other values in only some properties.
 func differsOnlyIn(f readback.Finding, properties ...string) bool {
 	isOther := func(d compare.Difference) bool {
-		return d.Kind != compare.OtherValue || !slices.Contains(properties, compare.PropertyOf(d.Path))
+		return d.Kind == compare.OtherEntries || !slices.Contains(properties, compare.PropertyOf(d.Path))
 	}
 	return len(f.Differences) > 0 && !slices.ContainsFunc(f.Differences, isOther)
 }

@@ -49,6 +49,8 @@ type client struct {
 	// isReadable is true from the last write of the state until the end of the item.
 	isReadable bool
 	hasEnded   bool
+	// isAcknowledged is true if the last write has succeeded.
+	isAcknowledged bool
 	// kept has the answers of the writer before the first fault.
 	kept map[string]string
 }

@@ -1,6 +1,7 @@
 package readback
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -25,9 +26,12 @@ type read struct {
 	key                  string
 	client               *client
 	expires, isOfOneNode bool
-	// last has the digest of the last answer of each node. The mutex of the client guards it.
+	// last has the digest of the last answer of each node, and "" for a node that has not been read. The mutex of the client guards it.
 	last []string
 }
+
+// unanswered stands in read.last for a read without an answer.
+const unanswered = "unanswered"
 
 // sendRead sends a read without recording it.
 func (c *client) sendRead(ctx context.Context, n *node, s testcase.Step) response {
@@ -69,8 +73,8 @@ func (r *read) at(ctx context.Context, n *node) (digest string, answer response,
 	o.Facts, o.Digest, o.Body = r.examine(answer)
 
 	c.mu.Lock()
-	isNew = r.last[n.index] != o.Digest
-	r.last[n.index] = o.Digest
+	isNew = r.last[n.index] != cmp.Or(o.Digest, unanswered)
+	r.last[n.index] = cmp.Or(o.Digest, unanswered)
 	c.mu.Unlock()
 
 	if isNew || o.Digest == "" {
@@ -181,11 +185,29 @@ func (r *read) isLive() bool {
 	return r.client.isReadable
 }
 
+func (r *read) wasReadAt(n *node) bool {
+	r.client.mu.Lock()
+	defer r.client.mu.Unlock()
+	return r.last[n.index] != ""
+}
+
 // differs reports whether the last answers of the nodes are not the same, or one is missing.
 func (r *read) differs() bool {
 	r.client.mu.Lock()
 	defer r.client.mu.Unlock()
-	return slices.Contains(r.last, "") || (!r.isOfOneNode && len(slices.Compact(slices.Clone(r.last))) > 1)
+	return slices.ContainsFunc(r.last, isNoAnswer) || (!r.isOfOneNode && len(slices.Compact(slices.Clone(r.last))) > 1)
+}
+
+func isNoAnswer(digest string) bool { return digest == "" || digest == unanswered }
+
+// isUndecided reports whether only further reads can show if the nodes differ for too long.
+func (r *read) isUndecided() bool {
+	r.client.mu.Lock()
+	lacksAnswer := slices.Contains(r.last, unanswered)
+	hasExpected := r.client.isAcknowledged && !r.Route.FollowsOthers
+	r.client.mu.Unlock()
+
+	return lacksAnswer || (!hasExpected && r.differs())
 }
 
 // differsFromKept reports whether a node no longer gives the answer from before the faults, although the item has had no write since.

@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 )
 
@@ -63,34 +64,34 @@ func readInTurn(ctx context.Context, n *node, reads []*read, period time.Duratio
 	}
 }
 
-// readAll sends some reads to every node. It repeats each read in which the nodes differ until they agree, or until the time for
-// replication has passed once more. That tells a late answer from a wrong answer.
+// readAll sends some reads to every node, and repeats those that may be wrong, because one wrong answer proves nothing.
+// Without an expected answer, it goes on until the nodes agree, or until the time for replication has passed once more.
 func (r *Run) readAll(ctx context.Context, reads []*read) {
 	live := slices.DeleteFunc(reads, func(rd *read) bool { return !rd.isLive() })
-	doubtful := r.readAtEveryNode(ctx, live)
+	changed := r.readAtEveryNode(ctx, live)
 
 	// All nodes can have lost the same data.
-	for _, rd := range live {
-		if rd.differsFromKept() && !slices.Contains(doubtful, rd) {
-			doubtful = append(doubtful, rd)
-		}
-	}
+	doubtful := lists.Filter(live, func(rd *read) bool { return changed[rd] || rd.differs() || rd.differsFromKept() })
 
 	deadline := time.Now().Add(r.options.Replication)
 	for wait := time.Second; len(doubtful) > 0 && poll.Sleep(ctx, wait); wait = confirmTime {
 		isLast := time.Now().After(deadline)
-		doubtful = r.readAtEveryNode(ctx, doubtful)
+		changed = r.readAtEveryNode(ctx, doubtful)
 		if isLast {
 			return
 		}
+
+		doubtful = lists.Filter(doubtful, func(rd *read) bool { return rd.isLive() && (changed[rd] || rd.isUndecided()) })
 	}
 }
 
-// readAtEveryNode returns the reads in which the nodes differ, or for which a node has changed its answer.
-func (r *Run) readAtEveryNode(ctx context.Context, reads []*read) (doubtful []*read) {
+// readAtEveryNode returns the reads for which a node has changed its answer.
+func (r *Run) readAtEveryNode(ctx context.Context, reads []*read) map[*read]bool {
 	const mostFailures = 2 * mostRequests
 
-	var changed sync.Map
+	var mu sync.Mutex
+	changed := map[*read]bool{}
+
 	var nodes sync.WaitGroup
 	for _, n := range r.nodes {
 		nodes.Go(func() {
@@ -104,10 +105,12 @@ func (r *Run) readAtEveryNode(ctx context.Context, reads []*read) (doubtful []*r
 				}
 
 				readers.Go(func() error {
-					hadAnswer := rd.hasAnswerOf(n)
+					wasRead := rd.wasReadAt(n)
 					_, answer, isNew := rd.at(ctx, n)
-					if isNew && hadAnswer {
-						changed.Store(rd, true)
+					if isNew && wasRead {
+						mu.Lock()
+						changed[rd] = true
+						mu.Unlock()
 					}
 
 					if answer.IsMissing() {
@@ -122,17 +125,5 @@ func (r *Run) readAtEveryNode(ctx context.Context, reads []*read) (doubtful []*r
 		})
 	}
 	nodes.Wait()
-
-	for _, rd := range reads {
-		if _, hasChanged := changed.Load(rd); rd.isLive() && (hasChanged || rd.differs()) {
-			doubtful = append(doubtful, rd)
-		}
-	}
-	return doubtful
-}
-
-func (r *read) hasAnswerOf(n *node) bool {
-	r.client.mu.Lock()
-	defer r.client.mu.Unlock()
-	return r.last[n.index] != ""
+	return changed
 }

@@ -67,6 +67,7 @@ func (c *client) write(ctx context.Context, n *node, w write, before map[string]
 
 	c.mu.Lock()
 	c.writer = n
+	c.isAcknowledged = outcome == compare.Accepted
 	c.kept = nil
 	c.mu.Unlock()
 
