@@ -73,7 +73,7 @@ func TestEveryNodeIsAskedForAllThatIsWritten(t *testing.T) {
 	var sink eventsOf
 	run := simulate(t, threeNodes, shipped(t, "steady"), withReadBack, func(o *chaos.Options) { o.Sink = &sink })
 	g.Expect(run.Exit).To(Equal(reports.ExitExpected), "%s", console(run))
-	g.Expect(detailsOfTopic(run, reports.TopicNotCovered)).To(ContainElement(HavePrefix("delete-beta, delete-tagged")))
+	g.Expect(detailsOfTopic(run, reports.TopicNotCovered)).To(ContainElement(MatchRegexp("publish-tagged: .* embedded storage")))
 
 	h, err := history.Decode(sink.events)
 	g.Expect(err).NotTo(HaveOccurred())

@@ -115,7 +115,7 @@ requirements:
         effect: With embedded storage, the quota of a namespace or a group changes only at the node that gets the request.
         chaos: [{invariant: read-back, code: quota-not-copied}]
         workaround: Send the quota to each node, or use an external database.
-        sources: [measured on 3.2.2, "nacos 2.5.1 config/server/service/capacity/TenantCapacityPersistService.java, which writes past Raft"]
+        sources: [measured on 3.2.2, "the source of 2.5.1, where TenantCapacityPersistService writes past Raft"]
       - id: type-not-cached
         versions: [1.4..3.3.0-SNAPSHOT]
         only: [cluster, embedded-storage]
@@ -124,7 +124,7 @@ requirements:
         effect: With embedded storage, nodes serve an imported or cloned configuration without its type, until they load it from the database again.
         chaos: [{invariant: read-back, code: type-not-cached}]
         workaround: Publish the configuration again.
-        sources: [measured on 3.2.2, "nacos 2.5.1 EmbeddedConfigInfoPersistServiceImpl.java, batchInsertOrUpdate"]
+        sources: [measured on 3.2.2, "the source of 2.2.3 to 3.3.0-SNAPSHOT, batchInsertOrUpdate"]
     sources:
       - measured on 2.5.1
 

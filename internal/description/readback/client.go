@@ -354,6 +354,9 @@ func (c *client) writeAndAwait(ctx context.Context, n *node, w write, before map
 	if !w.isLast {
 		return await()
 	}
+	if !w.mustShow {
+		return true
+	}
 
 	c.parent.running.Go(func() { // the first fault need not wait
 		if await() {

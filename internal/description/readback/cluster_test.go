@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -199,6 +200,45 @@ func TestEveryReadShowsANodeWithOldData(t *testing.T) {
 					t.Errorf("expected that %s differs at a node with old data", name)
 				}
 			}
+		})
+	}
+}
+
+// allPairs returns a second write of each operation for each state of the reads, and for a sample of the first writes.
+func allPairs(p *planner) (all []*item) {
+	var first []*item
+	for _, cases := range groupBy(p.withLastingStates(p.reads), stateOf) {
+		oneRouteEach := slices.CompactFunc(slices.Clone(cases), func(a, b *testcase.Case) bool { return a.Route.Name == b.Route.Name })
+		first = append(first, p.itemToRead(oneRouteEach))
+	}
+	for _, cases := range groupBy(p.writes, func(c *testcase.Case) string { return c.Route.Name + c.Name }) {
+		if !cases[0].Route.ChangesServer {
+			first = append(first, p.itemOf(cases[p.random.IntN(len(cases))], Before))
+		}
+	}
+
+	for _, it := range first {
+		for _, routes := range groupBy(p.writes, func(c *testcase.Case) string { return c.Route.Name }) {
+			pair := *it
+			isNext := func(c *testcase.Case) bool { return c.Route.Name == routes[0].Route.Name && it.isFollowedBy(c) }
+			if p.addNextWrite(&pair, Before, isNext) {
+				all = append(all, &pair)
+			}
+		}
+	}
+	return all
+}
+
+func TestAHealthyClusterPassesEveryPairOfWrites(t *testing.T) {
+	testenv.Long(t)
+
+	for _, line := range testenv.Some(t, release.Lines(), 1) {
+		t.Run(line, func(t *testing.T) {
+			t.Parallel()
+			sample := func(p *planner) []*item { return testenv.Some(t, allPairs(p), 40) }
+			result := record(t, sample, inprocess.Options{Nodes: 3, Line: line}).Evaluate(withoutFaults)
+
+			NewWithT(t).Expect(strings.Join(describe(result.Findings), "\n")).To(BeEmpty())
 		})
 	}
 }

@@ -171,11 +171,14 @@ func (e *evaluation) expectedIn(p period) (_ entry, isKnown bool) {
 		return entry{}, false
 	}
 
+	// A write outside its described state can meet data that is still changing, such as an instance before its first heartbeat.
 	before, hasBefore := p.write.Before[p.key]
+	mayBeEarly := hasBefore && p.write.MustShow
+
 	answers := p.answers[p.write.Node]
 	for i, r := range answers {
 		// Before the limit, an answer can still be the old answer, or can show only a part of the write.
-		isNew := hasBefore && r.Digest != before && e.isUndisturbed(r) && staysFor(answers[i:], confirmTime)
+		isNew := mayBeEarly && r.Digest != before && e.isUndisturbed(r) && staysFor(answers[i:], confirmTime)
 		if isNew || (e.isDue(p, r) && (isRepeated(answers, i) || e.isConfirmedByOtherNode(p, r))) {
 			return r, true
 		}

@@ -82,6 +82,16 @@ func (it *item) operations() (names []string) {
 	return names
 }
 
+// isFollowedBy reports whether a write is worth sending next. It must be shown by a read of the last write, or change the state of the item.
+func (it *item) isFollowedBy(next *testcase.Case) bool {
+	if len(it.writes) == 0 {
+		return next.Route.Given != ""
+	}
+
+	last := it.writes[len(it.writes)-1]
+	return slices.ContainsFunc(next.Route.Reads, func(read string) bool { return slices.Contains(last.Route.Reads, read) })
+}
+
 // hasStateOf reports whether the steps of the item make the kinds of data that a case acts on, and have deleted none of them.
 func (it *item) hasStateOf(c *testcase.Case) bool {
 	steps := slices.DeleteFunc(it.steps(), func(s testcase.Step) bool { return !s.IsWrite() })

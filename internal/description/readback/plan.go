@@ -165,10 +165,7 @@ func (p *planner) pairs(phase Phase) (all []*item) {
 		}
 
 		it := p.itemOf(first, phase)
-		sharesRead := func(second *testcase.Case) bool {
-			return slices.ContainsFunc(second.Route.Reads, func(read string) bool { return slices.Contains(first.Route.Reads, read) })
-		}
-		if !first.Route.ChangesServer && p.addNextWrite(it, phase, sharesRead) {
+		if !first.Route.ChangesServer && p.addNextWrite(it, phase, it.isFollowedBy) {
 			all = append(all, it)
 		}
 	}
@@ -226,7 +223,7 @@ func (p *planner) sampleOfReads() (all []*item) {
 		}
 
 		if cases[0].State != "" && p.random.IntN(2) == 0 {
-			p.addNextWrite(it, phase, func(*testcase.Case) bool { return true })
+			p.addNextWrite(it, phase, it.isFollowedBy)
 		}
 		all = append(all, it)
 	}

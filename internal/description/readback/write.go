@@ -113,10 +113,8 @@ func (c *client) recordUndo(r *description.Route, v description.Variables) (adde
 			}
 		}
 
-		// Servers that end with the run may keep configurations and empty services, which disturb no later scenario.
-		mayStay := first.Undo == nil && (r.Area.Name == description.ConfigArea || change.Item == api.ServiceItem)
 		key := change.Undo.Path + "?" + change.Undo.Query.Encode()
-		if mayStay || c.undone[key] {
+		if c.undone[key] {
 			continue
 		}
 

@@ -149,8 +149,8 @@ var masks = []*mask{
 	{
 		// Source: nacos 2.5.1 naming/core/v2/client/AbstractClient.java, generateSyncData
 		name: answersOfOneNode, releases: allReleases, when: isAcrossNodes,
-		operations: whole(`get-client|list-subscribed|list-subscribing-clients|get-client-copies|get-response-times`),
-		reason:     "Only the node of a client knows its connection, its subscriptions and its health checks, so the other nodes are not compared.",
+		operations: whole(`get-client|list-published|list-subscribed|list-subscribing-clients|get-client-copies|get-response-times`),
+		reason:     "Only the node of a client knows its connection, all that it has registered and subscribed, and its health checks, so the other nodes are not compared.",
 	},
 
 	// Times and ids.
