@@ -49,7 +49,7 @@ func Causes() []string {
 	return []string{
 		LoserServed, NotForwarded, HandoverGap, CopyNotRepaired, EmptyAfterStart, BecameEphemeral, UnhealthyAfterStart, NotNotified,
 		HiddenAfterStart, HiddenAfterErase, HiddenAfterSnapshot, MissingDuringChange,
-		SwitchesNotLoaded, ExpiredEarly, BatchNotCopied, QuotaNotCopied, TypeNotCached, RemovalNotLoaded,
+		SwitchesNotLoaded, ExpiredEarly, BatchNotCopied, ClusterMetadataNotCopied, QuotaNotCopied, TypeNotCached, RemovalNotLoaded,
 	}
 }
 

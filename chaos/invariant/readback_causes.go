@@ -19,6 +19,8 @@ const (
 	ExpiredEarly = "expired-early"
 	// BatchNotCopied means that the nodes differ in a batch of instances that has replaced a single instance.
 	BatchNotCopied = "batch-not-copied"
+	// ClusterMetadataNotCopied means that the nodes differ in the metadata of a cluster of a service.
+	ClusterMetadataNotCopied = "cluster-metadata-not-copied"
 	// QuotaNotCopied means that the nodes differ in a quota.
 	QuotaNotCopied = "quota-not-copied"
 	// TypeNotCached means that a node serves an imported or cloned configuration with another type.
@@ -38,6 +40,11 @@ var causesOfFindings = []struct {
 	}},
 	{BatchNotCopied, func(_ examination, f readback.Finding) bool {
 		return wrote(f, "register") && wrote(f, "register-batch")
+	}},
+	{ClusterMetadataNotCopied, func(_ examination, f readback.Finding) bool {
+		isOfService := func(d compare.Difference) bool { return d.Path == "metadata" || d.Path == "service.metadata" }
+		showsClusters := slices.Contains([]string{"get-service", "describe-service"}, readback.OperationOf(f.Read))
+		return showsClusters && wrote(f, "update-cluster") && differsOnlyIn(f, "metadata") && !slices.ContainsFunc(f.Differences, isOfService)
 	}},
 	{QuotaNotCopied, func(_ examination, f readback.Finding) bool {
 		return slices.Contains([]string{"get-capacity", "get-group-capacity"}, readback.OperationOf(f.Read))
@@ -65,7 +72,8 @@ var causesOfFindings = []struct {
 	}},
 	{HiddenAfterErase, func(e examination, f readback.Finding) bool {
 		erases := func(fault history.Fault, node int) bool { return fault.Kind == cluster.Erase && fault.Has(node) }
-		return f.Item.Area == description.NamingArea && !f.Item.IsEphemeral && e.follows(f, erases)
+		isOfNaming := f.Item.Area == description.NamingArea || readback.OperationOf(f.Read) == "get-switches"
+		return isOfNaming && !f.Item.IsEphemeral && e.follows(f, erases)
 	}},
 	{NotNotified, func(e examination, f readback.Finding) bool {
 		return isServedFromCache(f) && f.Code == readback.Differs && f.Node != f.Writer && e.writerEndsSoon(f)

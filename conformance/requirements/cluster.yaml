@@ -107,6 +107,14 @@ requirements:
         chaos: [{invariant: persistent-instances, code: removal-not-loaded}, {invariant: read-back, code: removal-not-loaded}]
         workaround: Restart that node.
         sources: [alibaba/nacos#10468]
+      - id: cluster-metadata-not-copied
+        versions: ["1.4"]
+        only: [cluster]
+        simulatedIn: []
+        effect: New metadata of an existing cluster of a service shows only at the node that has got the request.
+        chaos: [{invariant: read-back, code: cluster-metadata-not-copied}]
+        workaround: Send the change to each node.
+        sources: ["measured on 1.4.8, whose class Cluster updates another field than it reads"]
       - id: quota-not-copied
         versions: [2.0..3.3.0-SNAPSHOT]
         only: [cluster, embedded-storage]
@@ -115,7 +123,7 @@ requirements:
         effect: With embedded storage, the quota of a namespace or a group changes only at the node that gets the request.
         chaos: [{invariant: read-back, code: quota-not-copied}]
         workaround: Send the quota to each node, or use an external database.
-        sources: [measured on 3.2.2, "the source of 2.5.1, where TenantCapacityPersistService writes past Raft"]
+        sources: [measured on 2.5.1 and 3.2.2, "the source of 2.5.1, where TenantCapacityPersistService writes past Raft"]
       - id: type-not-cached
         versions: [1.4..3.3.0-SNAPSHOT]
         only: [cluster, embedded-storage]
@@ -126,7 +134,7 @@ requirements:
         workaround: Publish the configuration again.
         sources: [measured on 3.2.2, "the source of 2.2.3 to 3.3.0-SNAPSHOT, batchInsertOrUpdate"]
     sources:
-      - measured on 2.5.1
+      - measured on 1.4.8, 2.5.1 and 3.2.2
 
   - id: naming.cluster.deregistration-replicated
     description: All nodes must remove an instance that has deregistered.
@@ -287,7 +295,7 @@ requirements:
         versions: ["1.4"]
         only: [cluster]
         simulatedIn: []
-        effect: A node that starts with an empty data directory can lack the settings and persistent instances of a service, also after later writes.
+        effect: A node that starts with an empty data directory can lack the switches, and the settings and persistent instances of a service, also after later writes.
         chaos: [{invariant: metadata, code: hidden-after-erase}, {invariant: persistent-instances, code: hidden-after-erase}, {invariant: read-back, code: hidden-after-erase}]
         sources: [measured on 1.4.8; not seen on 2.5.1 and 3.2.2]
     sources:

@@ -195,7 +195,7 @@ operations:
     cases:
       again: {given: beta}
       with an outdated checksum: {given: beta, with: casMd5=0, lasts: true, effect: none}
-      with the current checksum: {given: beta, with: casMd5=987bcab01b929eb2c07877b224215c92}
+      with the current checksum: {given: beta, with: casMd5=987bcab01b929eb2c07877b224215c92, effect: none} # in Nacos 2.5
       with its history: {reads: [get-beta, list-history]}
   - name: delete-beta
     effect: deletes
@@ -216,7 +216,7 @@ operations:
     undo: [delete-config, delete-tagged]
     lasts: true
     cases:
-      with the current checksum: {given: tagged, with: "content=changed casMd5=b1e9959fc2f1a2b781483ca57d9ff479"}
+      with the current checksum: {given: tagged, with: "content=changed casMd5=b1e9959fc2f1a2b781483ca57d9ff479", effect: none} # in Nacos 2.5
       with an outdated checksum: {given: tagged, with: content=changed casMd5=0, effect: none}
   - name: delete-tagged
     noEffectIn: 2.5.0.. # these releases take the tag for the name of the gray release, which has a prefix

@@ -245,8 +245,6 @@ operations:
     given: instances
     reads: *instanceReads
   - name: update-metadata
-    kept:
-      of a persistent instance: {given: persistent, with: consistencyType=persist instances=<absent>}
     access: write
     routes:
       v1: PUT /v1/ns/instance/metadata/batch

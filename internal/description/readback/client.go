@@ -16,7 +16,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
-	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 // client makes one item, and keeps it alive.
@@ -70,8 +69,7 @@ func (r *Run) newClient(it *item, names description.Variables, random *rand.Rand
 		key := keyOf(s)
 		c.reads[key] = &read{Step: s, key: key, client: c, last: make([]string, len(r.nodes))}
 
-		// Nacos 1.x gives an empty list of instances further properties while the service exists.
-		if it.area.Name == description.NamingArea && (!s.Route.OfInstances || release.Is1x(r.nodes[0].Line)) {
+		if it.area.Name == description.NamingArea && !s.Route.OfInstances {
 			recorded.OfServices = append(recorded.OfServices, key)
 			c.reads[key].expires = lifetimeAfter(it.steps()) > 0
 		}
@@ -265,7 +263,7 @@ func (c *client) chooseNode(ctx context.Context, w write) (*node, map[string]str
 		}
 
 		before := c.readBack(ctx, n, w)
-		if before != nil && c.isAsAtWriter(ctx, n, w, before) {
+		if before != nil && c.isAsAtWriter(ctx, n, w, before) && c.isAtOwner(ctx, n, w, before) {
 			return n, before
 		}
 		if !poll.Sleep(ctx, time.Duration(min(try, 5))*time.Second) {
@@ -307,6 +305,30 @@ func (c *client) isAsAtWriter(ctx context.Context, n *node, w write, answers map
 		return agreesWith(kept)
 	}
 	return n == c.writer || agreesWith(latest) || agreesWith(c.readBack(ctx, c.writer, w))
+}
+
+// isAtOwner reports whether the node that is responsible for an instance shows the state too. Nacos forwards the write to that node, which
+// acknowledges it even if it lacks the instance. Faults change who is responsible, so all nodes count that answer in time.
+func (c *client) isAtOwner(ctx context.Context, chosen *node, w write, answers map[string]string) bool {
+	const patience = 2 * time.Second
+	if !w.mustShow || !w.Route.WritesInstance() || c.writer == nil {
+		return true
+	}
+
+	for _, n := range c.parent.nodes {
+		if n == chosen {
+			continue
+		}
+
+		limited, cancel := context.WithTimeout(ctx, patience)
+		found := c.readBack(limited, n, w)
+		cancel()
+
+		if found != nil && !maps.Equal(found, answers) {
+			return false
+		}
+	}
+	return true
 }
 
 // answersOfWriter returns the last answers of the node of the last write. The caller holds the mutex.

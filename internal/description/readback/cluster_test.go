@@ -16,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
@@ -64,7 +65,7 @@ func record(t *testing.T, items func(*planner) []*item, servers ...inprocess.Opt
 		o := Options{Nodes: nodes, Feature: fixtures.NewRemote(nodes[0]).Feature, MayDamage: true, OnlyReads: true, Replication: replication}
 		r := newRun(o, &log)
 		deployment := r.deployment(ctx)
-		deployment.Forbidden = nil // nothing harms a reference server
+		delete(deployment.Forbidden, string(harm.GrayRelease)) // they do not harm a reference server
 
 		p := newPlanner(deployment, 1, noObstacle)
 		r.start(ctx, p, items(p))
@@ -103,7 +104,12 @@ func allWrites(p *planner) (all []*item) {
 	}
 
 	isOfItem := func(c *testcase.Case) bool { return !isOfServer(c) }
-	switches := p.changeOfServer(slices.DeleteFunc(slices.Clone(p.writes), isOfItem))
+	ofServer := slices.DeleteFunc(slices.Clone(p.writes), isOfItem)
+	if len(ofServer) == 0 {
+		return all
+	}
+
+	switches := p.changeOfServer(ofServer)
 	for i := range switches.writes {
 		switches.writes[i].phase = Before
 	}
@@ -133,7 +139,7 @@ func TestEveryDescribedWriteShowsAndIsMissed(t *testing.T) {
 					missed++
 				}
 			}
-			g.Expect(missed).To(BeNumerically(">", 30))
+			g.Expect(missed).To(BeNumerically(">", 20))
 		})
 	}
 }
@@ -195,7 +201,10 @@ func TestEveryReadShowsANodeWithOldData(t *testing.T) {
 			coverage.Add(recording)
 			for _, name := range recording.plan.Reads {
 				op := description.Load().Operations[name]
-				showsData := op.Shows == nil && op.Given != "" && !baseline.IsOfOneNode(name)
+				state := op.Area.States[op.Given]
+				hasState := len(state) > 0 && len(testcase.NewLine(line).Parse(state)) == len(state) // line 1.4 lacks the steps over gRPC
+
+				showsData := op.Shows == nil && hasState && !baseline.IsOfOneNode(name)
 				if showsData && coverage.covered[name] && !differing[name] {
 					t.Errorf("expected that %s differs at a node with old data", name)
 				}

@@ -46,10 +46,14 @@ func newNode(index int, t *fixtures.Target) *node {
 	}
 }
 
-// takeTurn waits until the node may get a further request. Each request has a time limit, so that wait ends.
-func (n *node) takeTurn() (end func()) {
-	n.turns <- struct{}{}
-	return func() { <-n.turns }
+// takeTurn waits until the node may get a further request, or until ctx ends.
+func (n *node) takeTurn(ctx context.Context) (end func()) {
+	select {
+	case n.turns <- struct{}{}:
+		return func() { <-n.turns }
+	case <-ctx.Done():
+		return func() {}
+	}
 }
 
 func (n *node) close() {

@@ -35,7 +35,7 @@ const unanswered = "unanswered"
 
 // sendRead sends a read without recording it.
 func (c *client) sendRead(ctx context.Context, n *node, s testcase.Step) response {
-	defer n.takeTurn()()
+	defer n.takeTurn(ctx)()
 
 	request := s.Route.Request(c.variablesOf(s))
 	if s.Route.API != description.GRPC {
@@ -110,6 +110,11 @@ func (r *read) examine(answer response) (facts compare.Facts, digest, body strin
 		masked.Body = nil
 	default:
 		facts = masks.FactsAcrossNodes(masked)
+	}
+
+	// Nacos 1.x gives an empty list of instances further properties at the nodes that still know its service.
+	if hosts, isList := answer.Hosts(); route.OfInstances && isList && len(hosts) == 0 {
+		facts = compare.Facts{"hosts": ""}
 	}
 
 	encoded, _ := json.Marshal(facts) // they are texts, and get sorted

@@ -21,7 +21,7 @@ import (
 
 // write sends and records one write. A write that was not sent counts as not answered.
 func (c *client) write(ctx context.Context, n *node, w write, before map[string]string) compare.Outcome {
-	defer n.takeTurn()()
+	defer n.takeTurn(ctx)()
 	if ctx.Err() != nil || !c.hasTime(w.phase) {
 		return compare.Unanswered
 	}

@@ -14,8 +14,9 @@ import (
 // Writes returns the described cases of all writes whose effect lasts, and which their reads show without a further write.
 func (l *Line) Writes() (all []*Case) {
 	for _, r := range description.Load().Routes {
-		// Nacos 1.4 does not forward its oldest path to the node that is responsible for an instance.
-		if !r.IsWrite() || !l.Serves(r) || r.Variant == "v1-api" {
+		// Nacos 1.4 forwards only the first path of a handler to the node that is responsible for an instance.
+		isSecondPath := r.Area.Name == description.NamingArea && (r.Variant == "v1-api" || r.Variant == "v1-short")
+		if !r.IsWrite() || !l.Serves(r) || isSecondPath {
 			continue
 		}
 
