@@ -39,7 +39,8 @@ func TestEachKindOfDataThatASnapshotLacksFailsTheReadBack(t *testing.T) {
 
 			// No known defect excuses a reference server, but the reason code names the defect that would.
 			expectVerdict(t, run, invariant.ReadBack, reports.Fail, "not-kept switches-not-loaded hidden-after-snapshot quota-not-copied")
-			NewWithT(t).Expect(console(run)).To(MatchRegexp(`at node \d, .*\(after the kill of nodes 0, 1, 2\)`))
+			namesNodeAndFault := MatchRegexp(`at node \d, (?s:.*)\(after the kill of nodes 0, 1, 2\)`)
+			NewWithT(t).Expect(run.Checks).To(ContainElement(HaveField("Reason", namesNodeAndFault)))
 		})
 	}
 }
@@ -50,7 +51,7 @@ func TestKnownFailuresOfAReleaseWithoutTheReadBackStillPass(t *testing.T) {
 
 	servers := threeNodes
 	servers.Defect = omitting(behaviour.StoredSwitches)
-	run := simulate(t, servers, shipped(t, "restart"), withReadBack, func(o *chaos.Options) { o.HasEarlierExpectations = true })
+	run := simulate(t, servers, shipped(t, "kill-all"), withReadBack, func(o *chaos.Options) { o.HasEarlierExpectations = true })
 
 	expectVerdict(t, run, invariant.ReadBack, reports.Fail, invariant.SwitchesNotLoaded)
 	NewWithT(t).Expect(run.Exit).To(Equal(reports.ExitExpected), "%s", console(run))
@@ -87,6 +88,9 @@ func TestEveryNodeIsAskedForAllThatIsWritten(t *testing.T) {
 			nodes[r.Node] = true
 		}
 	}
+
+	// This user only exists so that roles can be added. The read-back has users of its own.
+	delete(readAt, "users with added roles")
 
 	for subject, nodes := range readAt {
 		g.Expect(nodes).To(HaveLen(3), subject)

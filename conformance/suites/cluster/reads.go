@@ -27,10 +27,10 @@ func describedReads() scenario {
 	}
 }
 
-func sameAnswers(_ gomega.Gomega, h engine.History) {
+func sameAnswers(g gomega.Gomega, h engine.History) {
 	recording, err := readback.Decode(h.Events())
 	if err != nil {
-		h.Decide(reports.HarnessError, "log", err.Error())
+		h.Decide(reports.Untestable, "prerequisite", err.Error())
 	}
 
 	var result readback.Result
@@ -46,6 +46,9 @@ func sameAnswers(_ gomega.Gomega, h engine.History) {
 		h.Decide(reports.Fail, "no-answer", nodeName(result.UnansweredAt)+" gives no answer to a read")
 	case !result.HasComparedWrites:
 		h.Decide(reports.Untestable, "prerequisite", "expected data that all nodes can be asked for, found that no write was acknowledged")
+	default:
+		// The engine lets no check pass without an assertion.
+		g.Expect(result.Findings).To(gomega.BeEmpty())
 	}
 }
 
