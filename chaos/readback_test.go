@@ -20,10 +20,10 @@ func omitting(data behaviour.StoredData) func(*behaviour.Behaviour) {
 func TestEachKindOfDataThatASnapshotLacksFailsTheReadBack(t *testing.T) {
 	testenv.Long(t)
 
-	// A cluster of line 2.5 gets no gray releases.
+	// A cluster of line 2.5 gets no gray releases. Another invariant finds a lost history of configurations.
 	kinds := []behaviour.StoredData{
 		behaviour.StoredNamespaces, behaviour.StoredSwitches, behaviour.StoredServices, behaviour.StoredPersistentInstances,
-		behaviour.StoredInstanceMetadata, behaviour.StoredConfigs, behaviour.StoredGrayReleases, behaviour.StoredConfigHistory,
+		behaviour.StoredInstanceMetadata, behaviour.StoredConfigs, behaviour.StoredGrayReleases,
 		behaviour.StoredCapacities, behaviour.StoredUsers, behaviour.StoredRoles, behaviour.StoredPermissions,
 	}
 	for _, data := range testenv.Some(t, kinds, 1) {
@@ -37,10 +37,13 @@ func TestEachKindOfDataThatASnapshotLacksFailsTheReadBack(t *testing.T) {
 
 			run := simulate(t, servers, shipped(t, "kill-all"), withReadBack)
 
-			// No known defect excuses a reference server, but the reason code names the defect that would.
-			expectVerdict(t, run, invariant.ReadBack, reports.Fail, "not-kept switches-not-loaded hidden-after-snapshot quota-not-copied")
-			namesNodeAndFault := MatchRegexp(`at node \d, (?s:.*)\(after the kill of nodes 0, 1, 2\)`)
-			NewWithT(t).Expect(run.Checks).To(ContainElement(HaveField("Reason", namesNodeAndFault)))
+			g := NewWithT(t)
+			g.Expect(run.Exit).To(Equal(reports.ExitFailed))
+			g.Expect(run.Checks).To(ContainElement(And(
+				HaveField("Requirement", "chaos."+invariant.ReadBack),
+				HaveField("Verdict", reports.Fail),
+				HaveField("Reason", MatchRegexp(`at node \d, (?s:.*)\(after the kill of nodes 0, 1, 2\)`)),
+			)))
 		})
 	}
 }

@@ -1,11 +1,13 @@
 package client
 
 import (
+	"fmt"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/description/readback"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // SendDescribedReads creates the data that the described reads need, and sends those reads to every node when the time for
@@ -19,6 +21,12 @@ func (s *Session) SendDescribedReads(replication time.Duration) {
 		s.rehearsal.plan.Writes = append(s.rehearsal.plan.Writes, string(harm.EphemeralNaming))
 		s.Sleep(timeOfStates + timeOfReload + 2*replication)
 		return
+	}
+
+	// Each of the many requests would wait for its time limit at a node that does not answer.
+	for i, node := range nodes {
+		first := node.Send(fmt.Sprint("first read@", i+1), node.API.GetConfig(api.Config{DataID: s.Name("absent")}))
+		s.Require(!first.IsMissing(), "expected an answer of node %d, found none", i+1)
 	}
 
 	o := readback.Options{Feature: fixtures.NewRemote(nodes[0].target).Feature, OnlyReads: true, Replication: replication}

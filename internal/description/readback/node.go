@@ -2,10 +2,8 @@ package readback
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/description"
@@ -23,11 +21,6 @@ const requestTime = 10 * time.Second
 // other clients stay quick.
 const mostRequests = 3
 
-// maxUnanswered is the number of timeouts in a row after which a node may count as unresponsive.
-const maxUnanswered = 3
-
-var errNotSent = errors.New("not sent: the requests before this one were not answered")
-
 // node sends requests to one server.
 type node struct {
 	*fixtures.Target
@@ -37,22 +30,6 @@ type node struct {
 	turns chan struct{}
 	// readers has the connections for the reads over gRPC.
 	readers connections
-	// isNeverAway is true in a run without faults. Such a run sends no more to an unresponsive node, so that it ends in time.
-	isNeverAway bool
-	// unanswered counts the timeouts in a row.
-	unanswered atomic.Int32
-}
-
-func (n *node) isUnresponsive() bool { return n.isNeverAway && n.unanswered.Load() >= maxUnanswered }
-
-// note counts a request that has reached its time limit.
-func (n *node) note(sent time.Time) {
-	switch {
-	case time.Since(sent) >= requestTime:
-		n.unanswered.Add(1)
-	case !n.isUnresponsive():
-		n.unanswered.Store(0)
-	}
 }
 
 func newNode(index int, t *fixtures.Target) *node {
@@ -100,11 +77,6 @@ func (n *node) inForm(r description.Request) description.Request {
 }
 
 func (n *node) sendHTTP(ctx context.Context, r description.Request) response {
-	if n.isUnresponsive() {
-		return notConnected(time.Now(), errNotSent)
-	}
-	defer n.note(time.Now())
-
 	ctx, cancel := context.WithTimeout(ctx, requestTime)
 	defer cancel()
 
@@ -137,11 +109,6 @@ func (c *connections) open(ctx context.Context, n *node, name, module, clientIP 
 	if known != nil && !isLost(known) {
 		return known, nil
 	}
-
-	if n.isUnresponsive() {
-		return nil, errNotSent
-	}
-	defer n.note(time.Now())
 
 	// No mutex is held meanwhile, because virtual time stands still while a goroutine waits for a mutex.
 	o := n.GRPCOptions()

@@ -97,9 +97,7 @@ func Start(ctx context.Context, o Options, rec Recorder) *Run {
 func newRun(o Options, rec Recorder) *Run {
 	r := &Run{options: o, rec: rec, line: testcase.NewLine(o.Nodes[0].Line), masks: baseline.New(), lastTurn: make(chan struct{})}
 	for i, t := range o.Nodes {
-		n := newNode(i, t)
-		n.isNeverAway = o.OnlyReads
-		r.nodes = append(r.nodes, n)
+		r.nodes = append(r.nodes, newNode(i, t))
 	}
 
 	for _, phase := range phases {
