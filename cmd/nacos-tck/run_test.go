@@ -112,7 +112,7 @@ func TestWrongUse(t *testing.T) {
 		{"conformance --process x{port} --grpc h:1", "gets its port as {grpc-port}"},
 		{"conformance --grpc h:1", "--grpc: expected a server that it belongs to"},
 		{"conformance --expectations " + file + ".none", "no such file"},
-		{"conformance --expectations " + file, file + ":1: expected some of the keys about, accepted, catalogue, findings, format, generated, known, passed, target, unsupported"},
+		{"conformance --expectations " + file, file + ":1: expected some of the keys about, accepted, catalogue, findings, format, generated, known, passed, regressions, target, unsupported"},
 		{"conformance --expectations " + writeFile(t, "known:\n- checks: [a]\n  reason: x\n  lnk: y\n"), `:4: known[0]: expected one of the keys checks, codes, earlier, link, mayPass, reason, symptoms, verdict, found "lnk"`},
 		{"conformance --write-expectations " + file, "expected a file that does not exist"},
 		{"conformance --write-expectations " + file + "/none/x", "not a directory: name another"},
