@@ -27,9 +27,10 @@ func (l *snapshotLoads) add(isFromLeader bool) {
 
 // SnapshotLoads returns the Raft snapshots that the server has loaded, also before its restarts, the oldest first.
 func (s *Server) SnapshotLoads() []SnapshotLoad {
-	s.loads.mu.Lock()
-	defer s.loads.mu.Unlock()
-	return slices.Clone(s.loads.all)
+	loads := &s.embedded().loads
+	loads.mu.Lock()
+	defer loads.mu.Unlock()
+	return slices.Clone(loads.all)
 }
 
 func (s *Server) snapshotOptions() raftlog.SnapshotOptions {
