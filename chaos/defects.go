@@ -3,7 +3,9 @@ package chaos
 import (
 	"context"
 	"slices"
+	"strings"
 
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
@@ -85,6 +87,9 @@ func (o Options) excuses(plan reports.Plan) (known []reports.Expectation, statem
 				if c.code != "" && !isAskedFor {
 					excuse := d.Excuse(release.version, c.id)
 					excuse.Code = c.code
+					if strings.HasPrefix(c.id, "chaos."+invariant.ReadBack+".") {
+						excuse.Symptom.Code = c.code // one check shows many defects, and a known defect must not excuse the others
+					}
 					if !d.PresumedFixed { // otherwise the reason has the remedy
 						excuse.Reason += " " + d.Remedy()
 					}

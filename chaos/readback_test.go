@@ -60,26 +60,42 @@ func TestKnownFailuresOfAReleaseWithoutTheReadBackStillPass(t *testing.T) {
 	NewWithT(t).Expect(run.Exit).To(Equal(reports.ExitExpected), "%s", console(run))
 }
 
-// eventsOf keeps the events of a run.
-type eventsOf struct{ events []reports.Event }
+// recordsOf keeps the records of one type.
+type recordsOf[T reports.Record] struct{ all []T }
 
-func (s *eventsOf) Write(record reports.Record) error {
-	if e, isEvent := record.(reports.Event); isEvent {
-		s.events = append(s.events, e)
+func (s *recordsOf[T]) Write(record reports.Record) error {
+	if found, isOfType := record.(T); isOfType {
+		s.all = append(s.all, found)
 	}
 	return nil
+}
+
+func TestAKnownDefectExcusesNoOtherDefectInTheSameReadBack(t *testing.T) {
+	t.Parallel()
+	g := NewWithT(t)
+
+	var expectations recordsOf[reports.Expectation]
+	simulate(t, threeNodes, shipped(t, "steady"), withReadBack, asRelease("2.5.1"), func(o *chaos.Options) { o.Sink = &expectations })
+
+	ofRelease := reports.Symptom{Code: "differs", Cause: invariant.HiddenAfterSnapshot}
+	ofOlderRelease := reports.Symptom{Code: "not-kept", Cause: invariant.SwitchesNotLoaded}
+
+	failed := reports.CheckResult{ID: "chaos.read-back.steady", Verdict: reports.Fail, Code: ofRelease.Cause}
+	failed.Symptoms = []reports.Symptom{ofRelease, ofOlderRelease}
+
+	g.Expect(reports.Unexcused(failed, expectations.all)).To(ConsistOf(ofOlderRelease))
 }
 
 func TestEveryNodeIsAskedForAllThatIsWritten(t *testing.T) {
 	t.Parallel()
 	g := NewWithT(t)
 
-	var sink eventsOf
+	var sink recordsOf[reports.Event]
 	run := simulate(t, threeNodes, shipped(t, "steady"), withReadBack, func(o *chaos.Options) { o.Sink = &sink })
 	g.Expect(run.Exit).To(Equal(reports.ExitExpected), "%s", console(run))
 	g.Expect(detailsOfTopic(run, reports.TopicNotCovered)).To(ContainElement(MatchRegexp("publish-tagged: .* embedded storage")))
 
-	h, err := history.Decode(sink.events)
+	h, err := history.Decode(sink.all)
 	g.Expect(err).NotTo(HaveOccurred())
 
 	readAt := map[string]map[int]bool{}
