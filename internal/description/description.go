@@ -30,6 +30,8 @@ type Area struct {
 	// Stored has the kinds of items that outlast restarts, each with its state and its reads.
 	Stored map[string]Situation `yaml:"stored"`
 	Races  []Race               `yaml:"races"`
+	// ItemTypes has the ways in which items are created, changed and deleted.
+	ItemTypes []ItemType `yaml:"itemTypes"`
 	// Item, unless nil, shares its name with the items of other areas in some cases.
 	Item *Item `yaml:"item"`
 	// Restarted has further cases whose reads come before and after a restart, by name.
@@ -212,6 +214,16 @@ type Item struct {
 	Given    string   `yaml:"given"`
 	Reads    []string `yaml:"reads"`
 	Deletion string   `yaml:"deletion"`
+}
+
+// ItemType has the steps of each way to create, change and delete an item, by the name of that way. The search for leaks crosses them.
+// The variables of the first step of a creation hold for all later steps. A change removes any further item that it creates.
+type ItemType struct {
+	// Name is a noun that can follow "for each".
+	Name      string              `yaml:"name"`
+	Creations map[string][]string `yaml:"creations"`
+	Changes   map[string][]string `yaml:"changes"`
+	Deletions map[string][]string `yaml:"deletions"`
 }
 
 // Writes is a case that is about the last of its steps. With has the variables of all steps and reads.

@@ -2,10 +2,8 @@ package leak
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/internal/heap"
@@ -92,7 +90,7 @@ func describe(confirmed []figure, round growth, parts []part) (leaks []compare.L
 			causes = causesOf(name, round, parts)
 		}
 
-		leak := newLeak(name, round, causes)
+		leak := newLeak(name, round, causes, parts)
 		for _, f := range members[1:] {
 			leak.Others = append(leak.Others, string(f))
 		}
@@ -100,7 +98,7 @@ func describe(confirmed []figure, round growth, parts []part) (leaks []compare.L
 	}
 
 	for _, f := range slices.DeleteFunc(confirmed, figure.isClass) {
-		leaks = append(leaks, newLeak(f, round, causesOf(f, round, parts)))
+		leaks = append(leaks, newLeak(f, round, causesOf(f, round, parts), parts))
 	}
 	return leaks
 }
@@ -153,11 +151,11 @@ func overlap(f figure, causes, known []part) bool {
 	return 2*common > max(len(causes), len(known)) || (common > 0 && heap.IsOfJDK(string(f)))
 }
 
-func newLeak(f figure, round growth, causes []part) compare.Leak {
-	var kinds []traffic.Kind
+func newLeak(f figure, round growth, causes, all []part) compare.Leak {
+	kinds := kindsOf(causes)
+
 	var grownOld float64
 	for _, p := range causes {
-		kinds = append(kinds, p.kind)
 		grownOld += p.growth.of(oldSide, f)
 	}
 	grownNew := growthOfNew(f, causes)
@@ -170,7 +168,7 @@ func newLeak(f figure, round growth, causes []part) compare.Leak {
 	old := max(0, min(grownOld, grownNew-excess, round.of(oldSide, f)))
 	items := float64(countItems(causes))
 
-	leak := compare.Leak{What: string(f), Item: "item", Old: math.Round(10*old/items) / 10, Where: nameKinds(kinds)}
+	leak := compare.Leak{What: string(f), Item: "item", Old: math.Round(10*old/items) / 10, Where: nameKinds(kinds, kindsOf(all))}
 	leak.New = leak.Old + excess/items
 	if !slices.ContainsFunc(kinds, func(k traffic.Kind) bool { return k.Item != kinds[0].Item }) {
 		leak.Item = kinds[0].Item
@@ -178,31 +176,9 @@ func newLeak(f figure, round growth, causes []part) compare.Leak {
 	return leak
 }
 
-// nameKinds lists items. It adds their ways, unless an item has all of its ways.
-func nameKinds(kinds []traffic.Kind) string {
-	all := traffic.Kinds()
-	if len(kinds) == len(all) {
-		return "all kinds"
+func kindsOf(parts []part) (kinds []traffic.Kind) {
+	for _, p := range parts {
+		kinds = append(kinds, p.kind)
 	}
-
-	var names []string
-	for _, k := range kinds {
-		name := k.Item
-		if ways := waysOf(k.Item, kinds); len(ways) < len(waysOf(k.Item, all)) {
-			name = fmt.Sprintf("%s (%s)", k.Item, strings.Join(ways, "; "))
-		}
-		if !slices.Contains(names, name) {
-			names = append(names, name)
-		}
-	}
-	return strings.Join(names, ", ")
-}
-
-func waysOf(item string, kinds []traffic.Kind) (ways []string) {
-	for _, k := range kinds {
-		if k.Item == item {
-			ways = append(ways, k.Way())
-		}
-	}
-	return ways
+	return kinds
 }

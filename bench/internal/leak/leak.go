@@ -100,7 +100,10 @@ func Begin(ctx context.Context, servers [2]Server, isRequired bool, notify func(
 
 	notify("leaks: clients stop reading, then new items come and go")
 	s.testStall(ctx, clients)
-	s.doubt(s.sendFirstRound(ctx, traffic.Kinds()))
+
+	// A kind that both releases lack needs no note.
+	kinds := slices.DeleteFunc(traffic.Kinds(), func(k traffic.Kind) bool { return !clients[oldSide].Knows(k) && !clients[newSide].Knows(k) })
+	s.doubt(s.sendFirstRound(ctx, kinds))
 	return s
 }
 

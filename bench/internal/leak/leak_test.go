@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"strings"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -57,7 +58,7 @@ func keeping(f figure, amount float64, item, way string, age time.Duration) mode
 }
 
 func caching(size float64) model {
-	return model{holds: func(m *model) reading { return reading{"Entry": min(size, m.count("instance", "", forever))} }}
+	return model{holds: func(m *model) reading { return reading{"Entry": min(size, m.count("connection", "", forever))} }}
 }
 
 func searchModels(t *testing.T, a, b model) (found compare.Leaks) {
@@ -75,14 +76,39 @@ var keepsNothing = caching(0)
 
 func TestALeakOfEachKindIsNamed(t *testing.T) {
 	g := NewWithT(t)
-	for _, k := range traffic.Kinds() {
+	all := traffic.Kinds()
+	for _, k := range all {
+		if float64(k.Count) <= noiseOfClass.fixed { // such kinds share their ways with other kinds
+			continue
+		}
+
 		// The old server forgets the item at once, or after minutes.
 		for _, age := range []time.Duration{0, 3 * time.Minute} {
 			found := searchModels(t, keeping("Entry", 1, k.Item, k.Way(), age), keeping("Entry", 1, k.Item, k.Way(), forever))
 
-			g.Expect(found.Found).To(Equal([]compare.Leak{{What: "Entry", Item: k.Item, New: 1, Where: nameKinds([]traffic.Kind{k})}}))
+			g.Expect(found.Found).To(Equal([]compare.Leak{{What: "Entry", Item: k.Item, New: 1, Where: nameKinds([]traffic.Kind{k}, all)}}))
 		}
 	}
+}
+
+func TestALeakOfTwoWaysIsNamedByThoseWays(t *testing.T) {
+	leaking := model{holds: func(m *model) reading {
+		kept := m.count("instance", "gRPC, updated, disconnected", forever) + m.count("instance", "batch, updated, disconnected", forever)
+		return reading{"Entry": kept}
+	}}
+
+	NewWithT(t).Expect(searchModels(t, keepsNothing, leaking).Found).To(HaveExactElements(HaveField("String()",
+		"keeps 1 Entry for each instance (old build: 0); seen with: instance (batch, updated, disconnected; gRPC, updated, disconnected)")))
+}
+
+func TestOneWayStandsForAllItsKinds(t *testing.T) {
+	all := traffic.Kinds()
+	chosen := slices.DeleteFunc(slices.Clone(all), func(k traffic.Kind) bool {
+		isChosen := slices.Contains(k.Ways(), "partly updated") || k.Way() == "batch, expired" || k.Item == "role"
+		return !isChosen
+	})
+
+	NewWithT(t).Expect(nameKinds(chosen, all)).To(Equal("role, instance (partly updated; batch, expired)"))
 }
 
 func TestALeakMakesTheSetWorse(t *testing.T) {
@@ -111,7 +137,7 @@ func TestEachCauseHasOneSentence(t *testing.T) {
 }
 
 func TestOnlyGrowthWithTheItemsIsALeak(t *testing.T) {
-	leaking := keeping("Entry", 1, "instance", "", forever)
+	leaking := keeping("Entry", 1, "connection", "", forever)
 	byTime := func(sign float64) model {
 		return model{holds: func(m *model) reading { return reading{"Entry": 1e4 + sign*10*float64(len(m.batches))} }}
 	}
@@ -120,9 +146,9 @@ func TestOnlyGrowthWithTheItemsIsALeak(t *testing.T) {
 		"a small cache":                   {keepsNothing, caching(500)},
 		"a cache that fills in round 2":   {keepsNothing, caching(2500)},
 		"a cache that fills in round 3":   {keepsNothing, caching(4500)},
-		"a later clean-up":                {keepsNothing, keeping("Entry", 1, "instance", "", 3*time.Minute)},
+		"a later clean-up":                {keepsNothing, keeping("Entry", 1, "connection", "", 3*time.Minute)},
 		"the same leak":                   {leaking, leaking},
-		"the same leak, in another class": {leaking, keeping("Renamed", 1, "instance", "", forever)},
+		"the same leak, in another class": {leaking, keeping("Renamed", 1, "connection", "", forever)},
 		"a mended leak":                   {leaking, keepsNothing},
 		"growth with each round":          {byTime(0), byTime(1)},
 		"an old server that shrinks":      {byTime(-1), byTime(0)},

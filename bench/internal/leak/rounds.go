@@ -93,7 +93,7 @@ func (s *Search) sendSupported(ctx context.Context, kinds []traffic.Kind, at sta
 	}
 
 	for _, reason := range slices.Sorted(maps.Keys(leftOut)) {
-		s.note(notCompared("leaks for each "+nameKinds(leftOut[reason]), reason))
+		s.note(notCompared("leaks for each "+nameKinds(leftOut[reason], kinds), reason))
 	}
 	return accepted
 }

@@ -34,8 +34,8 @@ func TestTheCleanUpAfterTheScenariosHidesNoLeak(t *testing.T) {
 		for _, amount := range []float64{700, 9000} {
 			old := withLeftovers(keepsNothing, amount, delays[oldSide])
 
-			leaking := withLeftovers(keeping("Entry", 1, "instance", "", forever), amount, delays[newSide])
-			leak := HaveField("String()", "keeps 1 Entry for each instance (old build: 0)")
+			leaking := withLeftovers(keeping("Entry", 1, "connection", "", forever), amount, delays[newSide])
+			leak := HaveField("String()", "keeps 1 Entry for each connection (old build: 0)")
 			g.Expect(searchModels(t, old, leaking).Found).To(ConsistOf(leak), "%v, %v", delays, amount)
 
 			for _, size := range []float64{500, 2500, 4500} {
@@ -48,13 +48,13 @@ func TestTheCleanUpAfterTheScenariosHidesNoLeak(t *testing.T) {
 func TestDataThatOnlyTheOldServerKeepsIsNamed(t *testing.T) {
 	old := withLeftovers(keepsNothing, 9000, forever)
 
-	found := searchModels(t, old, keeping("Entry", 1, "instance", "", forever))
+	found := searchModels(t, old, keeping("Entry", 1, "connection", "", forever))
 
 	NewWithT(t).Expect(found.Notes).To(ContainElement(MatchRegexp("^could have gone unseen: .*: Entry$")))
 }
 
 func TestTimersOfEqualServersCauseNoSecondRound(t *testing.T) {
-	healthy := keeping("Entry", 1, "instance", "", time.Minute)
+	healthy := keeping("Entry", 1, "connection", "", time.Minute)
 
 	for _, delays := range delaysOfCleanUp {
 		batches := 0

@@ -206,6 +206,14 @@ operations:
     parameters: [role, resource, action]
     given: twins
 
+itemTypes:
+  - name: role
+    creations: {HTTP: [create-role]}
+    deletions: {deleted: [delete-role]}
+  - name: permission
+    creations: {HTTP: [create-permission]}
+    deletions: {deleted: [delete-permission]}
+
 stored:
   account: {given: account, reads: [list-users, list-roles, list-permissions]}
 

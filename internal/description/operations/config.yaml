@@ -455,6 +455,21 @@ operations:
     reads: *configReads
     changesServer: true
 
+itemTypes:
+  - name: configuration
+    creations: {HTTP: [publish], gRPC: [publish.grpc], imported: [import-config]}
+    changes:
+      listened to: [listen, "publish.grpc content={id}", stop-listening]
+      described: [describe-config]
+      with a beta: [publish-beta, delete-beta]
+      with a tag: [publish-tagged, delete-tagged, delete-tagged tag=tag_blue] # since 2.5, a deletion needs the name of the gray release
+      with a gray release: ["publish-gray namespace={space}", "delete-gray namespace={space}"] # in the default namespace, Nacos 3.2 fails to delete it
+      cloned: [get-config-details, clone-config, "delete-config dataId={copy}"]
+    deletions:
+      deleted: [delete-config]
+      deleted over gRPC: [delete-config.grpc]
+      deleted by its id: [get-config-details, delete-config-by-id]
+
 races:
   # Nacos can keep the cached file of a beta whose configuration is deleted at the same moment, and each pair adds rows of history.
   - given: identified

@@ -72,6 +72,14 @@ operations:
     showsOthers: true
     builtInEntries: ""
 
+itemTypes:
+  - name: namespace
+    creations: {HTTP: ["create-namespace namespace={id} group={id}"]}
+    changes:
+      renamed: [rename-namespace]
+      with a group: [publish, register, deregister, delete-config, delete-service]
+    deletions: {deleted: [delete-namespace]}
+
 races:
   - {given: namespace, steps: [rename-namespace, delete-namespace, create-namespace]}
   - {given: namespace, steps: [rename-namespace, "rename-namespace newName=tck-other-{id} namespaceDesc=other"]}

@@ -486,6 +486,41 @@ operations:
     parameters: [clientId]
     given: clients
 
+itemTypes:
+  - name: service
+    creations: {HTTP: [create-service]}
+    changes: {updated: [update-service], with a cluster: [update-cluster]}
+    deletions: {deleted: [delete-service]}
+  - name: subscription
+    creations: {gRPC: [subscribe]}
+    changes: {notified: [register.grpc, deregister-own]}
+    deletions: {deleted: [unsubscribe]}
+  - name: instance
+    creations:
+      HTTP: ["register cluster={id}"]
+      gRPC: ["register.grpc cluster={id}"]
+      batch: [register-batch port=12]
+    changes:
+      updated: [list-instances, update]
+      partly updated: [update-partly]
+      with metadata: [update-metadata]
+      with deleted metadata: [update-metadata, delete-metadata]
+      with beats: [beat]
+      renewed: [renew]
+      registered again: [register weight=5]
+      replaced by an instance: [register.grpc weight=5]
+      replaced by a batch: [register-batch]
+      with settings: [update-service, update-cluster]
+    deletions: {deleted: [deregister], deleted over gRPC: [deregister-own]}
+  - name: persistent instance
+    creations:
+      HTTP: ["register cluster={id} ephemeral=false consistencyType=persist"]
+      gRPC: ["register-persistent cluster={id} ephemeral=false consistencyType=persist"]
+    changes:
+      updated: [list-instances, update]
+      with metadata: [update-metadata]
+    deletions: {deleted: [deregister], deleted over gRPC: [deregister-persistent.grpc]}
+
 races:
   - given: instances
     steps: [deregister, register weight=5, update weight=6, update-partly weight=7, update-metadata, delete-metadata, beat, renew]

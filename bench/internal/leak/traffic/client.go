@@ -13,6 +13,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
@@ -33,6 +34,7 @@ const (
 type Client struct {
 	source fixtures.Source
 	target *fixtures.Target
+	line   *testcase.Line
 	prefix string
 	used   int            // the number of items so far
 	udp    net.PacketConn // nil if the server cannot reach a socket
@@ -48,6 +50,7 @@ type Client struct {
 // NewClient returns a client, which the caller must close.
 func NewClient(source fixtures.Source) *Client {
 	c := &Client{source: source, target: source.Target(), prefix: "nacos-tck-bench-" + redact.TestID(rand.Uint32()), lasting: map[bool]*connection{}}
+	c.line = testcase.NewLine(c.target.Line)
 	c.open, c.stop = context.WithCancel(context.Background())
 
 	network := *c.target
@@ -74,9 +77,11 @@ func (c *Client) Close() {
 // Obstacle returns why the server cannot get a kind, or "".
 func (c *Client) Obstacle(k Kind) string {
 	switch {
+	case !c.Knows(k):
+		return "the release of a server lacks an operation"
 	case k.over == overGRPC && c.target.GRPC == "":
 		return "a server has no gRPC port"
-	case (k.over != overGRPC || k.row.isStalled) && c.target.HTTP == "":
+	case k.needsHTTP() && c.target.HTTP == "":
 		return "a server has no HTTP port"
 	case k.over == overV1 && c.source.Feature(api.V1.Client) != fixtures.Answered:
 		return "a server has no HTTP API v1"
@@ -94,6 +99,11 @@ func (c *Client) Obstacle(k Kind) string {
 	return ""
 }
 
+func (k Kind) needsHTTP() bool {
+	hasStepOverHTTP := k.row.described != nil && !k.row.described.isAllOver(overGRPC)
+	return k.over != overGRPC || k.row.isStalled || hasStepOverHTTP
+}
+
 // canUndo reports whether the journal of a running server can delete the lasting data of a kind. It tries that with an item that does not
 // exist. Nacos 3 by default lets anonymous clients publish over gRPC, but not delete over HTTP.
 func (c *Client) canUndo(k Kind) bool {
@@ -104,14 +114,14 @@ func (c *Client) canUndo(k Kind) bool {
 	conn := &connection{http: wire.NewHTTPClient(c.target.HTTPOptions()), journal: c.target.Undo, complete: c.target.Complete}
 	defer conn.close()
 
-	for _, request := range c.deletionsOf(c.newItems(k, 1), k.row.undo) {
-		if expires(request) {
+	for _, change := range c.undoOf(c.newItems(k, 1)) {
+		if change.Expires {
 			continue
 		}
 		if c.target.HTTP == "" {
 			return false
 		}
-		if answer := conn.exchange(c.open, request); answer.IsForbidden() {
+		if answer := conn.exchange(c.open, api.Request{HTTPRequest: change.Undo}); answer.IsForbidden() {
 			return false
 		}
 	}
@@ -129,7 +139,7 @@ func hasDatabaseOfUser(source fixtures.Source) (isOfUser bool) {
 // Send makes a number of new items come and go. Expiring items are still on the server when it returns.
 func (c *Client) Send(ctx context.Context, k Kind, count int) error {
 	items := c.newItems(k, count)
-	if err := c.undoLater(items, k.row.undo...); err != nil {
+	if err := c.undoLater(c.undoOf(items)); err != nil {
 		return err
 	}
 
@@ -152,7 +162,11 @@ func (c *Client) newItems(k Kind, count int) (items []item) {
 	versions := map[transport]*api.Version{overHTTP: fixtures.HTTPAPI(c.source), overV1: api.V1, overGRPC: api.GRPC}
 	size := max(1, k.row.perRequest)
 	for index := 0; index < count; index += size {
-		items = append(items, item{client: c, kind: k, api: versions[k.over], first: c.used, index: index})
+		i := item{client: c, kind: k, api: versions[k.over], first: c.used, index: index}
+		if k.row.described != nil {
+			i.variables = k.row.described.variablesOf(i)
+		}
+		items = append(items, i)
 	}
 
 	c.used += size * len(items)
@@ -213,14 +227,12 @@ func (c *Client) sendOnLasting(ctx context.Context, k Kind, items []item) error 
 }
 
 // undoLater records the deletions for a running server, before the items are created.
-func (c *Client) undoLater(items []item, deletions ...step) error {
+func (c *Client) undoLater(changes []undo.Change) error {
 	if c.target.Undo == nil || c.target.HTTP == "" {
 		return nil
 	}
 
-	for _, request := range c.deletionsOf(items, deletions) {
-		change := undo.NewChange(fmt.Sprintf("delete an item of the search for leaks (%s)", request.Item), c.target.Complete(request))
-		change.Expires = expires(request)
+	for _, change := range changes {
 		entry, err := c.target.Undo.Record(change)
 		if err != nil {
 			return err
@@ -230,22 +242,35 @@ func (c *Client) undoLater(items []item, deletions ...step) error {
 	return nil
 }
 
-// deletionsOf returns the requests over HTTP that delete items.
-func (c *Client) deletionsOf(items []item, deletions []step) (requests []api.Request) {
+// undoOf returns the changes that delete some items of one kind.
+func (c *Client) undoOf(items []item) (changes []undo.Change) {
+	r := items[0].kind.row
+	if r.described == nil {
+		return c.deletionsOf(items, r.undo...)
+	}
+
+	for _, i := range items {
+		changes = append(changes, r.described.undoOf(i)...)
+	}
+	return changes
+}
+
+// deletionsOf returns the changes that delete items over HTTP.
+func (c *Client) deletionsOf(items []item, deletions ...step) (changes []undo.Change) {
 	for _, deletion := range deletions {
 		for _, i := range items {
 			i.api = fixtures.HTTPAPI(c.source)
-			if request := deletion(i); !isNothing(request) {
-				requests = append(requests, request)
+			request := deletion(i)
+			if isNothing(request) {
+				continue
 			}
+
+			change := undo.NewChange(fmt.Sprintf("delete an item of the search for leaks (%s)", request.Item), c.target.Complete(request))
+			change.Expires = request.Item == api.ServiceItem || api.IsEphemeral(request)
+			changes = append(changes, change)
 		}
 	}
-	return requests
-}
-
-// expires reports whether the server forgets the data of a deletion by itself.
-func expires(deletion api.Request) bool {
-	return deletion.Item == api.ServiceItem || api.IsEphemeral(deletion)
+	return changes
 }
 
 // each calls do for the numbers below count, until the first error. The number n belongs to the worker n % workers.

@@ -18,7 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// connection is either a gRPC connection or an HTTP client. It is safe for concurrent use.
+// connection is an HTTP client, with a gRPC connection if its items need one. It is safe for concurrent use.
 type connection struct {
 	grpc    *session.Conn
 	http    *wire.HTTPClient
@@ -32,9 +32,8 @@ type connection struct {
 
 // connect opens a connection for the transport of an item, as an application with the name of that item.
 func (c *Client) connect(ctx context.Context, i item) (conn *connection, err error) {
-	conn = &connection{journal: c.target.Undo, complete: c.target.Complete}
+	conn = &connection{http: wire.NewHTTPClient(c.target.HTTPOptions()), journal: c.target.Undo, complete: c.target.Complete}
 	if i.api != api.GRPC {
-		conn.http = wire.NewHTTPClient(c.target.HTTPOptions())
 		return conn, nil
 	}
 
@@ -94,8 +93,8 @@ func (c *connection) isLost() bool {
 }
 
 func (c *connection) close() {
+	c.http.Close()
 	if c.grpc == nil {
-		c.http.Close()
 		return
 	}
 
@@ -128,10 +127,10 @@ func (c *connection) awaitPushes(ctx context.Context, count int) error {
 }
 
 // sendInOrder is sendAll with one request at a time.
-func (c *connection) sendInOrder(ctx context.Context, items []item, steps ...step) error {
-	for _, s := range steps {
+func (c *connection) sendInOrder(ctx context.Context, items []item, actions ...action) error {
+	for _, act := range actions {
 		for _, i := range items {
-			if err := c.send(ctx, s(i), i.kind.row.mayBeRefused); err != nil {
+			if err := act(ctx, c, i); err != nil {
 				return err
 			}
 		}
@@ -139,17 +138,17 @@ func (c *connection) sendInOrder(ctx context.Context, items []item, steps ...ste
 	return nil
 }
 
-func (c *connection) sendAll(ctx context.Context, items []item, steps ...step) error {
+func (c *connection) sendAll(ctx context.Context, items []item, actions ...action) error {
 	r := items[0].kind.row
 	var serial sync.Mutex
 
-	for _, s := range steps {
+	for _, act := range actions {
 		err := each(ctx, len(items), func(n int) error {
 			if r.isSerial {
 				serial.Lock()
 				defer serial.Unlock()
 			}
-			return c.send(ctx, s(items[n]), r.mayBeRefused)
+			return act(ctx, c, items[n])
 		})
 		if err != nil {
 			return err
@@ -158,18 +157,24 @@ func (c *connection) sendAll(ctx context.Context, items []item, steps ...step) e
 	return nil
 }
 
-// send retries a refused request, because Nacos applies some writes after it has answered them, and its database can deadlock.
 func (c *connection) send(ctx context.Context, r api.Request, mayBeRefused bool) error {
 	if isNothing(r) {
 		return nil
 	}
 
+	return retry(ctx, func() (api.Answer, bool) {
+		answer := c.exchange(ctx, r)
+		return answer, isSuccess(r, answer) || hasTooManyPatterns(answer) || (mayBeRefused && !answer.IsMissing())
+	})
+}
+
+// retry repeats a refused request, because Nacos applies some writes after it has answered them, and its database can deadlock.
+func retry(ctx context.Context, send func() (_ api.Answer, isDone bool)) error {
 	var answer api.Answer
 	isDone := false
 	attemptsLeft := 6
 	poll.Until(ctx, timeout, 200*time.Millisecond, func() bool {
-		answer = c.exchange(ctx, r)
-		isDone = isSuccess(r, answer) || hasTooManyPatterns(answer) || (mayBeRefused && !answer.IsMissing())
+		answer, isDone = send()
 		attemptsLeft--
 		return isDone || attemptsLeft == 0
 	})

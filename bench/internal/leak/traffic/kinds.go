@@ -2,13 +2,15 @@
 package traffic
 
 import (
+	"context"
 	"slices"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// Kind is an item over one transport, with one way to leave.
+// Kind is an item with one way to come, to change and to leave.
 type Kind struct {
 	// Item is a noun that can follow "for each".
 	Item string
@@ -20,8 +22,16 @@ type Kind struct {
 	row     *row
 }
 
-// Way returns the transport and the way to leave: "gRPC, disconnected".
-func (k Kind) Way() string { return string(k.over) + ", " + string(k.leaving) }
+// Ways returns how the item comes, changes and leaves, as in "gRPC", "updated" and "disconnected".
+func (k Kind) Ways() []string {
+	if k.row != nil && k.row.described != nil {
+		return k.row.described.ways
+	}
+	return []string{string(k.over), string(k.leaving)}
+}
+
+// Way returns the ways as one text.
+func (k Kind) Way() string { return strings.Join(k.Ways(), ", ") }
 
 // Since returns the first release of Nacos with such items, or "" if that says nothing about a refusal.
 func (k Kind) Since() string { return k.row.since }
@@ -54,16 +64,30 @@ type way struct {
 // step returns a request for an item.
 type step func(item) api.Request
 
+// action sends a request for an item.
+type action func(context.Context, *connection, item) error
+
+func sending(steps ...step) (actions []action) {
+	for _, s := range steps {
+		actions = append(actions, func(ctx context.Context, c *connection, i item) error {
+			return c.send(ctx, s(i), i.kind.row.mayBeRefused)
+		})
+	}
+	return actions
+}
+
 // row describes the kinds of one item.
 type row struct {
 	item  string
 	count int
 	ways  []way
 	since string
-	// Each step is sent for all items before the next step. Only deleted items get the steps of remove.
-	create, remove []step
+	// described is nil for a row that is written by hand.
+	described *lifeCycle
+	// Each action is taken for all items before the next action. Only deleted items get the actions of remove.
+	create, remove []action
 	// beforeEnd deletes the data that would outlast a connection that ends.
-	beforeEnd []step
+	beforeEnd []action
 	// undo has the deletions over HTTP for the journal of a running server, with containers first.
 	undo []step
 	// perRequest is the number of items in one request, and perConnection the number of requests of a step on a connection that ends.
@@ -94,141 +118,90 @@ const (
 
 var (
 	deletedOverHTTP  = []way{{overHTTP, deleted}}
-	deletedOverBoth  = []way{{overHTTP, deleted}, {overGRPC, deleted}}
 	answeredOverBoth = []way{{overHTTP, answered}, {overGRPC, answered}}
 	allOverGRPC      = []way{{overGRPC, deleted}, {overGRPC, disconnected}, {overGRPC, expired}}
 )
 
-// table begins with the items that Nacos forgets at once. Its late clean-up of services would blur the readings between those kinds.
-var table = []row{
+// The tables have what the description of the API cannot say: many keys in one request, requests that store nothing, locks, patterns,
+// and clients that misbehave. Nacos forgets the items of the first table at once, and those of the second table only after a while.
+var soonForgotten = []row{
 	{
 		item: "listened key", count: many, perRequest: 20, ways: allOverGRPC,
-		create: []step{listen(true)}, remove: []step{listen(false)},
+		create: sending(listen(true)), remove: sending(listen(false)),
 	},
 	{
 		item: "listened key", count: many, perRequest: 20, ways: []way{{overV1, answered}},
-		create: []step{outdatedPoll},
+		create: sending(outdatedPoll),
 	},
 	{
 		item: "connection", count: 600, perConnection: 1, ways: []way{{overHTTP, disconnected}, {overGRPC, disconnected}},
-		create: []step{getSharedConfig}, mayBeRefused: true,
+		create: sending(getSharedConfig), mayBeRefused: true,
 	},
 	{
 		item: "missing configuration", count: some, ways: answeredOverBoth,
-		create: []step{getConfig}, mayBeRefused: true,
+		create: sending(getConfig), mayBeRefused: true,
 	},
 	{
 		item: "invalid request", count: few, ways: answeredOverBoth,
-		create: []step{invalidRequest}, mayBeRefused: true,
-	},
-	{
-		item: "configuration", count: few, ways: deletedOverBoth,
-		create: []step{publish, onlyOverGRPC(listen(true))}, remove: []step{deleteConfig, onlyOverGRPC(listen(false))}, undo: []step{deleteConfig},
+		create: sending(invalidRequest), mayBeRefused: true,
 	},
 	{
 		// On a connection that stays open, Nacos would retry these pushes during all scenarios.
 		item: "unacknowledged push of a configuration", count: few, ways: []way{{overGRPC, disconnected}, {overGRPC, expired}}, ignoresPushes: true,
-		create: []step{listen(true), publish}, beforeEnd: []step{deleteConfig}, undo: []step{deleteConfig},
+		create: sending(listen(true), publish), beforeEnd: sending(deleteConfig), undo: []step{deleteConfig},
 	},
 	{
 		item: "content", count: few, ways: deletedOverHTTP,
-		create: []step{publishAgain}, remove: []step{onceForEachWorker(deleteConfig)}, undo: []step{onceForEachWorker(deleteConfig)},
+		create: sending(publishAgain), remove: sending(onceForEachWorker(deleteConfig)), undo: []step{onceForEachWorker(deleteConfig)},
 	},
 	{
 		item: "long poll", count: few, ways: []way{{overV1, answered}, {overV1, disconnected}}, isHeld: true,
 		undo: []step{onceForEachGroupOfPolls(deleteConfig)},
 	},
 	{
-		item: "gray release", count: few, ways: deletedOverHTTP, needsDisposable: true,
-		create: []step{publishBeta}, remove: []step{deleteBeta},
-	},
-	{
-		item: "role", count: few, ways: deletedOverHTTP, needsDisposable: true, needsLogin: true, isSerial: true,
-		create: []step{once(createUser), createRole}, remove: []step{deleteRole, once(deleteUser)},
-	},
-	{
-		item: "permission", count: few, ways: deletedOverHTTP, needsDisposable: true, needsLogin: true, isSerial: true,
-		create: []step{once(createUser), once(createRole), createPermission},
-		remove: []step{deletePermission, once(deleteRole), once(deleteUser)},
-	},
-	{
 		item: "lock", since: "3.0.0", count: few, ways: allOverGRPC, needsDisposable: true,
-		create: []step{acquireLock}, remove: []step{releaseLock},
+		create: sending(acquireLock), remove: sending(releaseLock),
 	},
 	{
 		item: "fuzzy watch", since: "3.0.0", count: few, perConnection: 1, ways: []way{{overGRPC, disconnected}},
-		create: []step{watchServices(sharedPattern, wire.WatchServices), watchConfigs(sharedPattern, wire.WatchServices)},
+		create: sending(watchServices(sharedPattern, wire.WatchServices), watchConfigs(sharedPattern, wire.WatchServices)),
 	},
 	{
 		// These patterns use up the limit of the server for a minute.
 		item: "pattern of a fuzzy watch", since: "3.0.0", count: few, ways: []way{{overGRPC, deleted}}, needsDisposable: true,
-		create: []step{watchServices(ownPattern, wire.WatchServices), watchConfigs(ownPattern, wire.WatchServices)},
-		remove: []step{watchServices(ownPattern, wire.CancelWatchServices), watchConfigs(ownPattern, wire.CancelWatchServices)},
+		create: sending(watchServices(ownPattern, wire.WatchServices), watchConfigs(ownPattern, wire.WatchServices)),
+		remove: sending(watchServices(ownPattern, wire.CancelWatchServices), watchConfigs(ownPattern, wire.CancelWatchServices)),
 	},
+}
+
+var lateForgotten = []row{
 	{
 		item: "missing service", count: some, ways: answeredOverBoth,
-		create: []step{listInstances}, mayBeRefused: true,
-	},
-	{
-		item: "service", count: few, ways: deletedOverHTTP,
-		create: []step{createService}, remove: []step{deleteService}, undo: []step{deleteService},
-	},
-	{
-		item: "namespace and group", count: few, ways: deletedOverHTTP, isSerial: true, needsDisposable: true,
-		create: []step{createNamespace, inNewNamespace(publish), inNewNamespace(register)},
-		remove: []step{inNewNamespace(deregister), inNewNamespace(deleteConfig), inNewNamespace(deleteService), deleteNamespace},
-	},
-	{
-		item: "subscription", count: some, ways: allOverGRPC,
-		create: []step{subscribe(true)}, remove: []step{subscribe(false)}, undo: []step{deleteService},
+		create: sending(listInstances), mayBeRefused: true,
 	},
 	{
 		item: "unacknowledged push", count: few, ways: allOverGRPC, ignoresPushes: true,
-		create: []step{subscribe(true), register}, remove: []step{subscribe(false), deregister}, undo: []step{deleteService},
+		create: sending(subscribe(true), register), remove: sending(subscribe(false), deregister), undo: []step{deleteService},
 	},
 	{
 		item: "unread push", count: some, ways: []way{{overGRPC, disconnected}}, isStalled: true,
 	},
 	{
-		item: "instance", count: some, ways: slices.Concat(allOverGRPC, []way{{overHTTP, deleted}, {overHTTP, expired}}),
-		create: []step{register, listInstances}, remove: []step{deregister}, undo: []step{deleteService, deregister},
-	},
-	{
-		item: "instance with heartbeats", count: few, ways: []way{{overHTTP, deleted}, {overHTTP, expired}},
-		create: []step{register, beat}, remove: []step{deregister}, undo: []step{deleteService, deregister},
-	},
-	{
-		item: "batch of instances", count: few, ways: allOverGRPC,
-		create: []step{registerBatch}, remove: []step{deregister}, undo: []step{deleteService},
-	},
-	{
-		item: "updated instance", count: few, ways: deletedOverHTTP,
-		create: []step{register, updateInstance}, remove: []step{deregister}, undo: []step{deleteService, deregister},
-	},
-	{
-		// Nacos stores the update apart from the instance, and must remove it on each way in which the instance goes.
-		item: "updated instance", count: few, ways: []way{{overHTTP, expired}}, needsDisposable: true,
-		create: []step{register, updateInstance},
-	},
-	{
-		item: "persistent instance", count: few, ways: deletedOverBoth,
-		create: []step{registerPersistent}, remove: []step{deregisterPersistent}, undo: []step{deleteService, deregisterPersistent},
-	},
-	{
 		item: "UDP subscription", count: few, ways: []way{{overV1, expired}}, needsUDP: true,
-		create: []step{register, subscribeOverUDP}, undo: []step{deleteService, deregister},
+		create: sending(register, subscribeOverUDP), undo: []step{deleteService, deregister},
 	},
 	{
 		item: "connection", count: few, perConnection: 1, ways: []way{{overGRPC, expired}},
-		create: []step{getSharedConfig}, mayBeRefused: true,
+		create: sending(getSharedConfig), mayBeRefused: true,
 	},
 	{
 		item: "listened key", count: many, perRequest: many / pollsAtOnce, ways: []way{{overV1, expired}}, isHeld: true,
 	},
 }
 
-// Kinds returns all kinds, in the order of a round.
+// Kinds returns all kinds, in the order of a round. Services come late, because their clean-up would blur the readings between other kinds.
 func Kinds() (kinds []Kind) {
+	table := slices.Concat(soonForgotten, describedRows(), lateForgotten)
 	for i, r := range table {
 		for _, w := range r.ways {
 			kinds = append(kinds, Kind{Item: r.item, Count: r.count, over: w.over, leaving: w.leaving, row: &table[i]})

@@ -1,15 +1,14 @@
 package traffic
 
 import (
-	"crypto/rand"
 	"fmt"
 	"net"
 	"net/http"
-	"net/url"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/description"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -21,8 +20,8 @@ type item struct {
 	api    *api.Version
 	// first is the number of the first item of this kind and round, and index counts from there. No number is used twice.
 	first, index int
-	// namespace is also the group. It is empty for the defaults.
-	namespace string
+	// variables are those of a described kind. The answers to its steps add the ids that later steps need.
+	variables description.Variables
 }
 
 func (i item) name() string { return fmt.Sprintf("%s-%d", i.client.prefix, i.first+i.index) }
@@ -46,17 +45,6 @@ func onlyIf(applies func(item) bool, s step) step {
 
 func once(s step) step              { return onlyIf(func(i item) bool { return i.index == 0 }, s) }
 func onceForEachWorker(s step) step { return onlyIf(func(i item) bool { return i.index < workers }, s) }
-func onlyOverGRPC(s step) step      { return onlyIf(func(i item) bool { return i.api == api.GRPC }, s) }
-
-func inNewNamespace(s step) step {
-	return func(i item) api.Request {
-		i.namespace = i.name()
-		return s(i)
-	}
-}
-
-func createNamespace(i item) api.Request { return i.api.CreateNamespace(i.name()) }
-func deleteNamespace(i item) api.Request { return i.api.DeleteNamespace(i.name()) }
 
 // unknownRequest is a type of payload that no server has.
 type unknownRequest struct{ Name string }
@@ -68,9 +56,7 @@ func invalidRequest(i item) api.Request {
 	return api.Request{HTTPRequest: wire.HTTPRequest{Method: http.MethodGet, Path: "/" + i.api.Name + "/" + i.name()}}
 }
 
-func (i item) config() api.Config {
-	return api.Config{Namespace: i.namespace, Group: i.namespace, DataID: i.name()}
-}
+func (i item) config() api.Config { return api.Config{DataID: i.name()} }
 
 func (i item) content() string { return strings.Repeat(i.name(), 8) }
 
@@ -85,27 +71,17 @@ func getConfig(i item) api.Request       { return i.api.GetConfig(i.config()) }
 func getSharedConfig(i item) api.Request { return getConfig(i.withIndex(0)) }
 func publish(i item) api.Request         { return i.api.PublishConfig(i.config(), i.content()) }
 func deleteConfig(i item) api.Request    { return i.api.DeleteConfig(i.config()) }
-func deleteBeta(i item) api.Request      { return i.api.DeleteBeta(i.config()) }
 
 // publishAgain gives each worker its own configuration, because concurrent publications of a configuration can fail.
 func publishAgain(i item) api.Request {
 	return i.api.PublishConfig(i.withIndex(i.index%workers).config(), i.content())
 }
 
-func publishBeta(i item) api.Request {
-	return i.api.Publish(i.config(), api.Publication{Content: i.content(), BetaIPs: i.address().IP})
-}
-
 func listen(begins bool) step {
 	return func(i item) api.Request { return api.Listen(begins, i.keys("")...) }
 }
 
-func (i item) service() api.Service {
-	if i.namespace != "" {
-		return api.Service{Namespace: i.namespace, Group: i.namespace, Name: i.name()}
-	}
-	return api.Service{Name: i.name()}
-}
+func (i item) service() api.Service { return api.Service{Name: i.name()} }
 
 // address returns a new loopback address with the port of the server, so that health checks reach no other program.
 func (i item) address() api.Instance {
@@ -122,36 +98,10 @@ func (i item) instance() api.Instance {
 
 func (i item) metadata() string { return fmt.Sprintf(`{%q:%[1]q}`, i.name()) }
 
-func createService(i item) api.Request {
-	return i.api.CreateService(i.service(), map[string]string{"protectThreshold": "0", "metadata": i.metadata()})
-}
-
-func deleteService(i item) api.Request  { return i.api.DeleteService(i.service()) }
-func listInstances(i item) api.Request  { return i.api.ListInstances(i.service()) }
-func register(i item) api.Request       { return i.api.Register(i.instance()) }
-func deregister(i item) api.Request     { return i.api.Deregister(i.instance()) }
-func beat(i item) api.Request           { return i.api.Beat(i.instance()) }
-func updateInstance(i item) api.Request { return i.api.Update(i.instance().With("weight", "2")) }
-
-func registerBatch(i item) api.Request {
-	return api.RegisterBatch(i.service(), i.instance(), i.address())
-}
-
-func registerPersistent(i item) api.Request {
-	instance := i.instance().With("ephemeral", "false")
-	if i.api == api.GRPC {
-		return api.RegisterPersistent(instance)
-	}
-	return i.api.Register(instance)
-}
-
-func deregisterPersistent(i item) api.Request {
-	instance := i.instance().With("ephemeral", "false")
-	if i.api == api.GRPC {
-		return api.DeregisterPersistent(instance)
-	}
-	return i.api.Deregister(instance)
-}
+func deleteService(i item) api.Request { return i.api.DeleteService(i.service()) }
+func listInstances(i item) api.Request { return i.api.ListInstances(i.service()) }
+func register(i item) api.Request      { return i.api.Register(i.instance()) }
+func deregister(i item) api.Request    { return i.api.Deregister(i.instance()) }
 
 func subscribe(begins bool) step {
 	return func(i item) api.Request { return api.Subscribe(i.service(), begins) }
@@ -193,24 +143,3 @@ func watchConfigs(pattern func(item) *wire.Text, watchType wire.Text) step {
 
 func acquireLock(i item) api.Request { return api.Lock(wire.LockAcquire, i.name(), time.Minute) }
 func releaseLock(i item) api.Request { return api.Lock(wire.LockRelease, i.name(), time.Minute) }
-
-// All roles of a round have one user, because hashing a password takes a tenth of a second.
-func (i item) user() url.Values { return url.Values{"username": {i.withIndex(0).name()}} }
-func (i item) role() url.Values {
-	return url.Values{"username": i.user()["username"], "role": {i.name()}}
-}
-
-func createUser(i item) api.Request { return i.api.CreateAccount(api.User, i.user(), rand.Text()) }
-func deleteUser(i item) api.Request { return i.api.DeleteAccount(api.User, i.user()) }
-func createRole(i item) api.Request { return i.api.CreateAccount(api.Role, i.role(), "") }
-func deleteRole(i item) api.Request { return i.api.DeleteAccount(api.Role, i.role()) }
-
-// All permissions of a round have one role.
-func (i item) permission() url.Values {
-	return url.Values{"role": {i.withIndex(0).name()}, "resource": {i.name() + ":*:*"}, "action": {"r"}}
-}
-
-func createPermission(i item) api.Request {
-	return i.api.CreateAccount(api.Permission, i.permission(), "")
-}
-func deletePermission(i item) api.Request { return i.api.DeleteAccount(api.Permission, i.permission()) }

@@ -50,13 +50,13 @@ func (c *Client) Stall(ctx context.Context, subscribers int) (s *Stall, err erro
 		return s, errors.New("it needs ports for gRPC and HTTP")
 	}
 
-	if err := c.undoLater(s.instances, once(deleteService), deregisterLarge); err != nil {
+	if err := c.undoLater(c.deletionsOf(s.instances, once(deleteService), deregisterLarge)); err != nil {
 		return s, err
 	}
 	if s.http, err = c.connect(ctx, s.instances[0]); err != nil {
 		return s, err
 	}
-	if err := s.http.sendAll(ctx, s.instances, registerLarge); err != nil {
+	if err := s.http.sendAll(ctx, s.instances, sending(registerLarge)...); err != nil {
 		return s, err
 	}
 
@@ -100,7 +100,7 @@ func (s *Stall) Push(ctx context.Context, changes int) error {
 func (s *Stall) Close(ctx context.Context) {
 	s.stop()
 	if s.http != nil {
-		_ = s.http.sendAll(ctx, s.instances, deregisterLarge) // otherwise they expire
+		_ = s.http.sendAll(ctx, s.instances, sending(deregisterLarge)...) // otherwise they expire
 		s.http.close()
 	}
 }

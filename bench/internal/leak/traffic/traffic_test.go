@@ -117,6 +117,10 @@ func TestWhatTheJournalMayNotDeleteIsNotSent(t *testing.T) {
 		defer c.Close()
 
 		for _, k := range Kinds() {
+			if k.row.needsDisposable || !c.Knows(k) {
+				continue
+			}
+
 			switch k.Item {
 			case "configuration", "content", "unacknowledged push of a configuration":
 				g.Expect(c.Obstacle(k)).To(ContainSubstring("may not delete"), k.Item)
@@ -187,8 +191,8 @@ func TestRareKindsAreAccepted(t *testing.T) {
 
 		const beyondLimitOfPatterns = 25
 		for item, leaves := range map[string]leaving{
-			"unacknowledged push of a configuration": expired, "unacknowledged push": expired, "batch of instances": expired,
-			"pattern of a fuzzy watch": deleted, "lock": disconnected, "instance with heartbeats": expired, "permission": deleted,
+			"unacknowledged push of a configuration": expired, "unacknowledged push": expired, "instance": expired,
+			"pattern of a fuzzy watch": deleted, "lock": disconnected, "role": deleted, "permission": deleted,
 		} {
 			sendKind(t, c, item, leaves, beyondLimitOfPatterns)
 		}
@@ -204,7 +208,7 @@ func TestADatabaseOfTheUserGetsNoAccountsOrNamespaces(t *testing.T) {
 	defer c.Close()
 
 	for _, k := range Kinds() {
-		if k.row.needsDisposable {
+		if k.row.needsDisposable && c.Knows(k) {
 			NewWithT(t).Expect(c.Obstacle(k)).To(ContainSubstring("your database"), k.Item)
 		}
 	}

@@ -1,0 +1,61 @@
+package traffic
+
+import (
+	"slices"
+	"testing"
+
+	. "github.com/onsi/gomega"
+)
+
+func describedKinds() []Kind {
+	return slices.DeleteFunc(Kinds(), func(k Kind) bool { return k.row.described == nil })
+}
+
+func waysOf(item string, kinds []Kind) (ways []string) {
+	for _, k := range kinds {
+		if k.Item == item {
+			ways = append(ways, k.Way())
+		}
+	}
+	return ways
+}
+
+func TestEachChangeMeetsEachCreationAndEachEnd(t *testing.T) {
+	g := NewWithT(t)
+	ways := waysOf("instance", describedKinds())
+
+	g.Expect(ways).To(ContainElements("HTTP, updated, expired", "batch, with metadata, disconnected", "gRPC, replaced by a batch, deleted over gRPC"))
+	g.Expect(ways).NotTo(ContainElement(BeElementOf("HTTP, disconnected", "gRPC, deleted", "gRPC, with beats, expired", "HTTP, replaced by a batch, expired")))
+	g.Expect(waysOf("persistent instance", describedKinds())).NotTo(ContainElement(ContainSubstring("expired")))
+}
+
+func TestEachPairOfWaysHasEnoughItemsForALeak(t *testing.T) {
+	items := map[[3]string]int{}
+	for _, k := range describedKinds() {
+		ways := k.Ways()
+		for i, first := range ways {
+			for _, second := range ways[i+1:] {
+				items[[3]string{k.Item, first, second}] += k.Count
+			}
+		}
+	}
+
+	for pair, count := range items {
+		NewWithT(t).Expect(count).To(BeNumerically(">=", few), "%v", pair)
+	}
+}
+
+func TestARunningServerGetsOnlyWhatApplicationsSend(t *testing.T) {
+	g := NewWithT(t)
+	harmless := slices.DeleteFunc(describedKinds(), func(k Kind) bool { return k.row.needsDisposable })
+
+	g.Expect(waysOf("configuration", harmless)).To(ConsistOf("HTTP, deleted", "gRPC, deleted over gRPC", "gRPC, listened to, deleted over gRPC"))
+	g.Expect(waysOf("persistent instance", harmless)).To(ConsistOf("HTTP, deleted", "gRPC, deleted over gRPC"))
+	g.Expect(waysOf("service", harmless)).To(ConsistOf("HTTP, deleted"))
+	g.Expect(waysOf("instance", harmless)).To(ContainElements("HTTP, updated, deleted", "HTTP, expired", "batch, disconnected"))
+	g.Expect(waysOf("instance", harmless)).NotTo(ContainElement(MatchRegexp("updated, (expired|disconnected)|metadata|settings|partly")))
+
+	for _, item := range []string{"namespace", "role", "permission"} {
+		g.Expect(waysOf(item, harmless)).To(BeEmpty(), item)
+	}
+}
