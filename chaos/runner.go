@@ -8,6 +8,7 @@ import (
 	"hash/crc32"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
@@ -47,6 +48,8 @@ type runner struct {
 
 	// canReplace is true if the scenario gets another cluster after a failed start.
 	canReplace bool
+	// isNewCluster is true if the run has started the cluster for this scenario.
+	isNewCluster bool
 	// began is when the scenario got its cluster.
 	began time.Time
 	// notPrepared is why the cluster has failed before the first fault, or nil.
@@ -59,25 +62,37 @@ func (r *runner) run(ctx context.Context) error {
 	if isUpgrade(r.scenario) {
 		return r.runUpgrade(ctx)
 	}
+
+	// Most scenarios wait for their turn before the first fault, so that their steps keep their times. The empty services of the
+	// workload could expire during that wait. So a scenario that needs them in its Raft snapshots waits before it writes them.
+	turn := sync.OnceValue(func() func() { return r.takeTurn(ctx) })
+	if scenario.Has(r.scenario.Steps, cluster.RaftSnapshot) {
+		endTurn := turn()
+		defer endTurn()
+	}
+
 	return r.WithWorkload(ctx, r.leaves1x(), func(*workload.Workload) error {
-		if err := r.stepsInTurn(ctx); err != nil || ctx.Err() != nil {
+		endTurn := turn()
+		err := r.steps(ctx, r.scenario.Steps)
+		endTurn()
+		if err != nil || ctx.Err() != nil {
 			return err
 		}
+
 		r.workload.Resume()
 		r.AwaitRecovery(ctx)
 		return nil
 	})
 }
 
-// stepsInTurn waits before the first fault, so that the steps keep their times.
-func (r *runner) stepsInTurn(ctx context.Context) error {
+// takeTurn waits only if the scenario soon starts nodes. Its result may be called twice.
+func (r *runner) takeTurn(ctx context.Context) (end func()) {
 	faults, length, _ := scenario.Plan(r.scenario.Steps, r.size()) // a planned scenario has no error
 	startsNodes := slices.ContainsFunc(faults, func(f cluster.Fault) bool { return f.Kind.EndsNodes() })
 	if startsNodes && length < longestTurn {
-		endTurn := r.clusters.takeTurn(ctx)
-		defer endTurn()
+		return r.clusters.takeTurn(ctx)
 	}
-	return r.steps(ctx, r.scenario.Steps)
+	return func() {}
 }
 
 // WithWorkload calls faults while the clients run, and removes their data afterwards.
@@ -111,6 +126,10 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 		return engine.Untestable("%w", err)
 	}
 	defer r.workload.Close()
+	if r.isNewCluster {
+		r.rec.Fact(history.EventNewCluster, true)
+	}
+
 	finishSnapshots := r.prepareSnapshots(ctx)
 	defer finishSnapshots()
 	workload.Sleep(ctx, baseline)

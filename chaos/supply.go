@@ -103,6 +103,8 @@ type lease struct {
 	cluster.Cluster
 	// remove is nil for a cluster that cannot be replaced.
 	remove func()
+	// isUsed is true if the cluster has served an earlier scenario.
+	isUsed bool
 }
 
 // pool has the clusters that no scenario uses at the moment.
@@ -188,6 +190,7 @@ func (p *pool) giveBack(l lease, isSound bool) {
 
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	l.isUsed = true
 	p.idle = append(p.idle, l)
 }
 

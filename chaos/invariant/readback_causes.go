@@ -25,6 +25,12 @@ const (
 	QuotaNotCopied = "quota-not-copied"
 	// TypeNotCached means that a node serves an imported or cloned configuration with another type.
 	TypeNotCached = "type-not-cached"
+	// TagReturns means that the nodes differ in a release for a tag, after its configuration was deleted.
+	TagReturns = "tag-returns"
+	// LostInReplay means that a node which has restarted lacks a persistent service that was deleted and then created again.
+	LostInReplay = "lost-in-replay"
+	// UndoneByLoad means that a change of an ephemeral instance was lost soon after all nodes had started.
+	UndoneByLoad = "undone-by-load"
 )
 
 // causesOfFindings has the reason codes with the findings that each explains. The first row that applies counts.
@@ -52,6 +58,18 @@ var causesOfFindings = []struct {
 	{TypeNotCached, func(_ examination, f readback.Finding) bool {
 		isOfType := differsOnlyIn(f, "contentType", "header Config-Type", "header Content-Type")
 		return isOfType && isServedFromCache(f) && wrote(f, "import-config", "clone-config")
+	}},
+	{TagReturns, func(_ examination, f readback.Finding) bool {
+		return readback.OperationOf(f.Read) == "get-tagged" && wrote(f, "publish-tagged") && wrote(f, "delete-config", "delete-config-by-id")
+	}},
+	{LostInReplay, func(e examination, f readback.Finding) bool {
+		isCreatedAgain := f.MayBeCreatedAgain || wrote(f, "delete-service")
+		isRegistration := slices.Contains([]string{"register", "register-persistent"}, readback.OperationOf(f.Write))
+		return f.Item.IsPersistent && isCreatedAgain && isRegistration && e.follows(f, restarts)
+	}},
+	{UndoneByLoad, func(e examination, f readback.Finding) bool {
+		isOfInstance := f.Item.IsEphemeral && slices.Contains(writesOfClients, readback.OperationOf(f.Write))
+		return f.Code == readback.NotShown && isOfInstance && e.isSoonAfterStartOfAll(f.WrittenAt-e.Offset)
 	}},
 	{RemovalNotLoaded, func(e examination, f readback.Finding) bool {
 		isDeletion := slices.Contains([]string{"deregister", "deregister-persistent"}, readback.OperationOf(f.Write))
@@ -137,5 +155,21 @@ func (e examination) writerEndsSoon(f readback.Finding) bool {
 	written := f.WrittenAt - e.Offset
 	return slices.ContainsFunc(e.Faults, func(fault history.Fault) bool {
 		return restarts(fault, f.Writer) && written <= fault.Start+fault.Injected && fault.Start <= written+retryTime
+	})
+}
+
+// writesOfClients change the data of a client, which Distro copies.
+var writesOfClients = []string{"register", "register-batch", "deregister", "deregister-own"}
+
+// isSoonAfterStartOfAll reports whether a node may still load the ephemeral data of another node. A node that finds no other node at its
+// start tries again after 30 s, and serves meanwhile. Source: nacos 2.5.1 core/distributed/distro/task/load/DistroLoadDataTask.java
+func (e examination) isSoonAfterStartOfAll(at time.Duration) bool {
+	const loadTime = 35 * time.Second
+	if e.IsNewCluster && at <= loadTime {
+		return true
+	}
+
+	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
+		return f.Kind.EndsNodes() && len(f.Nodes) == e.Nodes && f.Start <= at && at <= f.End+loadTime
 	})
 }

@@ -133,6 +133,38 @@ requirements:
         chaos: [{invariant: read-back, code: type-not-cached}]
         workaround: Publish the configuration again.
         sources: [measured on 3.2.2, "the source of 2.2.3 to 3.3.0-SNAPSHOT, batchInsertOrUpdate"]
+      - id: tag-returns-after-deletion
+        versions: [1.4..3.3.0-SNAPSHOT]
+        only: [cluster]
+        fixUnknown: true
+        simulatedIn: []
+        effect: >-
+          The deletion of a configuration removes its releases for a tag from the caches, but not from the database.
+          Each node serves such a release again when it next loads the release, so the nodes differ.
+        chaos: [{invariant: read-back, code: tag-returns}]
+        workaround: Delete the releases for a tag before their configuration.
+        sources: [measured on 2.5.1, "the source of 2.5.1, ConfigCacheService.remove and DumpChangeGrayConfigWorker"]
+      - id: service-lost-in-replay
+        versions: [2.0..3.3.0-SNAPSHOT]
+        only: [cluster]
+        fixUnknown: true
+        simulatedIn: []
+        effect: >-
+          If a persistent service was deleted or has expired, and an instance then creates it again, a node that restarts can lack
+          that service. The node replays the deletion and the registration from two Raft logs, in any order.
+        chaos: [{invariant: read-back, code: lost-in-replay}]
+        workaround: Register the instance again.
+        sources: [measured on 2.5.1, "the source of 2.5.1, ServiceMetadataProcessor.deleteServiceMetadata"]
+      - id: write-undone-after-start
+        versions: [2.0..3.3.0-SNAPSHOT]
+        only: [cluster]
+        fixUnknown: true
+        simulatedIn: []
+        effect: >-
+          A node that starts before all others loads their ephemeral instances 30 s later. That undoes the changes of instances
+          which the node has acknowledged in the second before.
+        chaos: [{invariant: read-back, code: undone-by-load}]
+        sources: [measured on 2.5.1, "the source of 2.5.1, DistroLoadDataTask and DistroClientDataProcessor.processSnapshot"]
     sources:
       - measured on 1.4.8, 2.5.1 and 3.2.2
 

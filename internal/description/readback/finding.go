@@ -32,6 +32,8 @@ type Finding struct {
 	Suspects []int
 	// MayExpire is true if the read shows a service that may be empty.
 	MayExpire bool
+	// MayBeCreatedAgain is true if the service of the item may have expired before the last write.
+	MayBeCreatedAgain bool
 	// IsOnlyNode is true if all other nodes are right.
 	IsOnlyNode bool
 	// From is the time of the first wrong answer. IsLasting is true if the node has not given the expected answer afterwards.
@@ -65,6 +67,7 @@ func newFinding(code string, p period, expected, found entry) Finding {
 		f.Write = p.write.Step
 		f.Writer = p.write.Node
 		f.WrittenAt = p.write.event.Sent
+		f.MayBeCreatedAgain = p.item.mayHaveExpiredBefore(f.WrittenAt)
 		f.Evidence = append(f.Evidence, p.write.event)
 	}
 	if expected.answer != found.answer {
@@ -75,6 +78,17 @@ func newFinding(code string, p period, expected, found entry) Finding {
 	}
 	f.Evidence = append(f.Evidence, found.event)
 	return f
+}
+
+// mayHaveExpiredBefore reports whether the service of an item has been empty for its whole lifetime, before a write at some time.
+func (it *itemRecording) mayHaveExpiredBefore(written time.Duration) bool {
+	var lifetime time.Duration
+	for _, w := range it.writes {
+		if w.event.Sent < written {
+			lifetime = w.Lifetime
+		}
+	}
+	return lifetime > 0 && written > it.writes[0].event.Sent+lifetime
 }
 
 // OperationOf returns the name of the operation in the id of a route.
