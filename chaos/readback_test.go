@@ -20,10 +20,10 @@ func omitting(data behaviour.StoredData) func(*behaviour.Behaviour) {
 func TestEachKindOfDataThatASnapshotLacksFailsTheReadBack(t *testing.T) {
 	testenv.Long(t)
 
-	// A cluster of line 2.5 gets no gray releases. Another invariant finds a lost history of configurations.
+	// A cluster of line 2.5 gets no gray releases.
 	kinds := []behaviour.StoredData{
 		behaviour.StoredNamespaces, behaviour.StoredSwitches, behaviour.StoredServices, behaviour.StoredPersistentInstances,
-		behaviour.StoredInstanceMetadata, behaviour.StoredConfigs, behaviour.StoredGrayReleases,
+		behaviour.StoredInstanceMetadata, behaviour.StoredConfigs, behaviour.StoredGrayReleases, behaviour.StoredConfigHistory,
 		behaviour.StoredCapacities, behaviour.StoredUsers, behaviour.StoredRoles, behaviour.StoredPermissions,
 	}
 	for _, data := range testenv.Some(t, kinds, 1) {

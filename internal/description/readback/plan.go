@@ -208,7 +208,8 @@ func (p *planner) itemsOfReads() (all []*item) {
 
 func stateOf(c *testcase.Case) string { return c.Route.Area.Name + " " + c.State }
 
-// sampleOfReads is itemsOfReads with one route of each operation. Half of the states get a further write, which no cache may miss.
+// sampleOfReads is itemsOfReads with one route of each operation. Half of the states get a second item with a further write, which no
+// cache may miss. The first item stays unchanged, because the answer after a write becomes the expected answer, and hides what all nodes have lost.
 func (p *planner) sampleOfReads() (all []*item) {
 	var sample []*testcase.Case
 	for _, routes := range groupBy(p.reads, func(c *testcase.Case) string { return c.Route.Name }) {
@@ -217,15 +218,21 @@ func (p *planner) sampleOfReads() (all []*item) {
 
 	for _, cases := range groupBy(p.withLastingStates(sample), stateOf) {
 		it := p.itemToRead(cases)
+		all = append(all, it)
+
 		phase := During
 		if !it.fits(phase) {
 			phase = Before
 		}
 
-		if cases[0].State != "" && p.random.IntN(2) == 0 {
-			p.addNextWrite(it, phase, it.isFollowedBy)
+		changed := *it
+		isChosen := cases[0].State != "" && p.random.IntN(2) == 0
+		if !isChosen {
+			continue
 		}
-		all = append(all, it)
+		if isAdded := p.addNextWrite(&changed, phase, it.isFollowedBy); isAdded {
+			all = append(all, &changed)
+		}
 	}
 	return all
 }
