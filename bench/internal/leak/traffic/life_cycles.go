@@ -115,23 +115,17 @@ func unchangedLifeCycles(t description.ItemType) (all []lifeCycle) {
 
 // countWhenChanged returns the number of items for a life cycle with a change.
 //
-// A leak shows only if a round has few items with it, but so many items for each of over a hundred combinations would take too long.
-// So the combinations share them: each change meets each creation and each end in that number of items.
+// A leak shows only if enough items of a round have it, but so many items for each of over a hundred combinations would take too long.
+// So the combinations share those items if they have the same change, and leave in the same manner: deleted, disconnected or expired.
+// A server keeps the ephemeral items of HTTP and of gRPC apart, so those do not share.
 func countWhenChanged(l lifeCycle, unchanged []lifeCycle) int {
-	withCreation, withEnd := 0, 0
+	sharing := 0
 	for _, other := range unchanged {
-		if other.ways[0] == l.ways[0] {
-			withCreation++
-		}
-
-		// The same end can mean different things for the clients of two transports.
-		isSameClient := !l.isEphemeral() || other.creation[0].over == l.creation[0].over
-		if other.ways[1] == l.ways[1] && isSameClient {
-			withEnd++
+		hasSameClient := !l.isEphemeral() || other.creation[0].over == l.creation[0].over
+		if other.leaving == l.leaving && hasSameClient {
+			sharing++
 		}
 	}
-
-	sharing := min(withCreation, withEnd)
 	return (few + sharing - 1) / sharing
 }
 

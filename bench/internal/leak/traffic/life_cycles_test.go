@@ -29,20 +29,21 @@ func TestEachChangeMeetsEachCreationAndEachEnd(t *testing.T) {
 	g.Expect(waysOf("persistent instance", describedKinds())).NotTo(ContainElement(ContainSubstring("expired")))
 }
 
-func TestEachPairOfWaysHasEnoughItemsForALeak(t *testing.T) {
+func TestEachChangeHasEnoughItemsForALeakInEachMannerOfLeaving(t *testing.T) {
+	g := NewWithT(t)
+
 	items := map[[3]string]int{}
 	for _, k := range describedKinds() {
 		ways := k.Ways()
-		for i, first := range ways {
-			for _, second := range ways[i+1:] {
-				items[[3]string{k.Item, first, second}] += k.Count
-			}
+		if isUnchanged := len(ways) == 2; isUnchanged {
+			g.Expect(k.Count).To(Equal(few), k.Way())
+			continue
 		}
+		items[[3]string{k.Item, ways[1], string(k.leaving)}] += k.Count
 	}
 
-	for pair, count := range items {
-		NewWithT(t).Expect(count).To(BeNumerically(">=", few), "%v", pair)
-	}
+	g.Expect(items).To(HaveEach(BeNumerically(">=", few)))
+	g.Expect(items[[3]string{"instance", "updated", "expired"}]).To(Equal(2*few), "for HTTP and for gRPC")
 }
 
 func TestARunningServerGetsOnlyWhatApplicationsSend(t *testing.T) {
