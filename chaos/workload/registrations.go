@@ -74,6 +74,12 @@ func (w *Workload) registerOverHTTP(ctx context.Context, n *node, i api.Instance
 	}
 }
 
+// registrationPeriod must differ from the 5 s in which Nacos verifies the copies of a gRPC client. Each registration gives the client a new
+// revision, which the other nodes get a second later. With the same period, every verification can fall into that second and fail.
+// The copies then expire after three minutes, which no real client causes.
+// Source: nacos 2.5.1 naming/core/v2/client/manager/impl/ConnectionBasedClientManager.java, verifyClient
+const registrationPeriod = 4 * time.Second
+
 func (w *Workload) registerOverGRPC(ctx context.Context, n *node, i api.Instance) {
 	o := registration(history.GRPCInstances, "grpc", n, i)
 	for Sleep(ctx, beatPeriod) {
@@ -90,7 +96,7 @@ func (w *Workload) registerOverGRPC(ctx context.Context, n *node, i api.Instance
 
 		for more := true; more; {
 			hasSucceeded := w.write(o, c.call(context.WithoutCancel(ctx), api.GRPC.Register(i).Payload))
-			more = hasSucceeded && Sleep(ctx, beatPeriod)
+			more = hasSucceeded && Sleep(ctx, registrationPeriod)
 		}
 		w.disconnect(c)
 	}
