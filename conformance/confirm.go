@@ -25,7 +25,8 @@ type confirmation struct {
 	newErrors, oldErrors []baseline.Error
 }
 
-// confirm leads from the results of the main run to its verdict. It starts and sends nothing if the run has found nothing.
+// confirm repeats what the main run has left in doubt, and writes the outcome to the log. It starts and sends nothing if the run has
+// found nothing.
 func confirm(ctx context.Context, o Options, log *reports.Log) {
 	if log.Header.Target.Doubt != "" || log.End.Doubt != "" { // a repetition would prove nothing either
 		return
@@ -49,13 +50,15 @@ func confirm(ctx context.Context, o Options, log *reports.Log) {
 		return
 	}
 
-	// The old build is a control only if both servers have the same past, and the steps above have used them differently.
+	// The old build is a fair control only if both servers have had the same requests. The steps above have sent them different
+	// requests, so both start again.
 	if c.oldSide != nil {
 		c.stopServers()
 	}
 
-	// A changed answer or a new failure counts only if the new build shows it again, and the old build does not.
-	// A replay can bring a change back, and the list may then have further suspects.
+	// A changed answer or a new failure counts only if the new build shows it again, and the old build does not. A replay of earlier
+	// requests can confirm a suspect that a fresh server has cleared. That changes the list of entries, which can then have further
+	// suspects, so both steps run until a replay brings nothing new.
 	for hasNews := true; hasNews; {
 		c.repeatSuspects(ctx)
 		hasNews = c.replayEarlierRequests(ctx)
@@ -138,7 +141,9 @@ func (c *confirmation) completeBaseline(ctx context.Context) (checks []string) {
 		return nil
 	}
 
-	// A case that is still missing does not apply to the old build, if that build was offered the same cases and was fast enough.
+	// A case can still lack an answer, for two reasons: it does not apply to the old build, or this run could not send it. The first
+	// is certain only if the old build was offered the same cases as the new build, and was fast enough. Only such checks are marked
+	// as complete.
 	hasSameCases := onOld.isDisposable || !c.options.Source.IsDisposable()
 	var whole []string
 	for _, r := range onOld.log.Results {
@@ -162,7 +167,8 @@ func needsRepetition(r reports.Result) bool {
 	return r.Verdict == reports.Inconclusive
 }
 
-// repeatUndecided replaces the results of some checks, and of all checks for which the server or the machine was too slow.
+// repeatUndecided runs the given checks again, and also each check for which the server or the machine was too slow. The new results
+// replace those of the main run.
 func (c *confirmation) repeatUndecided(ctx context.Context, checks []string) {
 	mostRuns := 2
 	if c.options.Fresh == nil { // a server that was too slow twice, and cannot start again, stays slow
@@ -195,7 +201,10 @@ func (c *confirmation) repeatUndecided(ctx context.Context, checks []string) {
 	}
 }
 
-// withEarlierSuspects adds what the check has found so far to its repeated result, because one quiet run clears nothing.
+// withEarlierSuspects adds the differences and the failure that a check has shown so far to its repeated result.
+//
+// The check was repeated only to get missing results. A change that shows now and then may be absent from that one repetition, and
+// would be lost if the new result simply replaced the old result. Only the rounds for suspects may clear it.
 func (c *confirmation) withEarlierSuspects(repeated reports.Result) reports.Result {
 	results := c.log.FinalResults()
 	earlier := results[slices.IndexFunc(results, func(r reports.Result) bool { return r.Check == repeated.Check })]
@@ -221,7 +230,8 @@ func (c *confirmation) withEarlierSuspects(repeated reports.Result) reports.Resu
 	return repeated
 }
 
-// undecidedChecks also returns the checks of the sweep that have had no server, because none of their cases was sent.
+// undecidedChecks returns the checks that may get a result in a further run. They include the checks of the sweep that have had no
+// server, and so have sent no case. A check that was undecided in the baseline too is left out.
 func (c *confirmation) undecidedChecks() (ids []string) {
 	run := reports.Assemble(c.log)
 	wasNotSent := map[string]bool{} // by scenario

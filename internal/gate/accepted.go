@@ -22,13 +22,16 @@ func (d Difference) isAcceptedBy(a Acceptance) bool {
 		return false
 	}
 
-	// Release 0.7.0 has accepted a new name by the value of a loss.
+	// Release 0.7.0 wrote the same value for a renamed property as for a lost property. Its files must still accept the renaming.
 	hasEarlierValue := d.RenamedTo != "" && a.Value == d.Value
 	return (a.Value == "" || hasEarlierValue || a.Value == d.ValueToAccept()) && (a.Limit == 0 || d.Count <= a.Limit)
 }
 
-// ValueToAccept returns the value for an expectations file. It tells the difference from a worse one with the same cause: a new name of
-// a property from its loss, and any other reason why a check no longer applies from an opened API.
+// ValueToAccept returns the value by which an expectations file accepts the difference.
+//
+// Two differences can have the same cause and value, although one is much worse. A user who accepts a renamed property has not
+// accepted the loss of that property. A user who accepts that a check no longer applies has not accepted an API without a login. So
+// one difference of each pair gets a suffix.
 func (d Difference) ValueToAccept() string {
 	switch {
 	case d.RenamedTo != "":
@@ -50,7 +53,7 @@ func Accepting(d Difference, all []Acceptance) []Acceptance {
 	return nil
 }
 
-// acceptingEverywhere returns none unless each replacement of the difference is accepted.
+// acceptingEverywhere returns an acceptance for each replacement of the difference, or nil if any replacement lacks an acceptance.
 func acceptingEverywhere(d Difference, all []Acceptance) (found []Acceptance) {
 	for _, r := range ReplacementsToAccept(d) {
 		at := slices.IndexFunc(all, func(a Acceptance) bool { return a.Everywhere == r })

@@ -49,7 +49,8 @@ type AnswerChange struct {
 	IsTime bool `json:"time,omitempty"`
 }
 
-// These texts stand for the value of a property whose content is compared apart.
+// These texts stand for the value of a list or an object. Its entries and properties are compared one by one, and have differences of
+// their own.
 const (
 	AnyList   = "a list"
 	AnyObject = "an object"
@@ -159,7 +160,7 @@ func (a AnswerChange) formOfProperty() form {
 	return otherValue
 }
 
-// isTimeOrOrder reports whether an answer still has all its data.
+// isTimeOrOrder reports whether only a time or the order of a list has changed, so that the answer still has all its data.
 func (a AnswerChange) isTimeOrOrder() bool { return a.IsTime || a.Part == PartOrder }
 
 // isWriteWithOtherOutcome reports whether only one of the two builds has carried out a write.
@@ -192,7 +193,10 @@ var (
 	notInWords     = regexp.MustCompile(`[^\pL\d]+`)
 )
 
-// gist returns the words of the first clause of an error. They are the same over all APIs, and for all values of the request.
+// gist returns the part of an error message that identifies the error: its first clause, without names, values and numbers.
+//
+// Each API wraps the same exception in other words, and the message often quotes the request. Without those parts, all cases that meet
+// one new validation in the server have the same gist, and can become one entry.
 func (s AnswerSide) gist() string {
 	text := errorWrapping.ReplaceAllString(html.UnescapeString(s.Message), "")
 	text = errorArguments.ReplaceAllString(text, "")

@@ -7,11 +7,14 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 )
 
-// A build loses the guard that has refused a write. The write then gets another status, and each later read shows other values, times
-// or entries. This file makes the write the entry, and puts those reads below it.
+// This file is about a write that has another outcome than in the baseline.
+//
+// Suppose that a build no longer refuses an invalid write. The write gets another status, and each later read of the case shows other
+// values, times or entries. Without these rules, each of those reads would be an entry, and would hide the cause. With them, the write
+// is the entry, and the reads are listed below it as its consequences.
 
-// explainByFirstOutcome gives the first request of a case with another status all that differs after that request.
-// A later read is no such request, because it changes nothing.
+// explainByFirstOutcome finds the first request of each case that has another status, and makes it the leader of all later differences
+// in that case. Only the case's own request or a later write can be that leader. A later read changes no data, so it explains nothing.
 func explainByFirstOutcome(all []*Member) {
 	fresh := lists.Filter(unexplained(all), func(d *Member) bool { return d.Answer.AgedItem == "" })
 
@@ -30,9 +33,11 @@ func explainByFirstOutcome(all []*Member) {
 	}
 }
 
-// explainByOtherCases is for the cases in which a write has kept its status, although it has another status in other cases.
-// Their effects follow that write if they have lost the same error, or are only about times and orders. Any other effect may have a
-// cause of its own.
+// explainByOtherCases handles a write that has another status in some cases, but the same status as before in other cases.
+//
+// The reads after that write can differ in those other cases too. Such a difference follows the changed write if its case has lost the
+// same error message as that write, or if only a time or an order differs. Any other difference may have a cause of its own, and stays
+// unexplained.
 func explainByOtherCases(all []*Member) {
 	lostErrors := map[string]string{} // by case
 	for _, d := range all {
@@ -58,7 +63,8 @@ func explainByOtherCases(all []*Member) {
 	}
 }
 
-// follow leaves a change of access alone, because that must stay a title.
+// follow makes a difference a consequence of a request. A change of access never becomes a consequence, because the reader must see it
+// in the title of an entry.
 func (d *Member) follow(request *Member) {
 	if d.impact() > AccessRefused {
 		d.leader = request
@@ -70,7 +76,8 @@ func (d Difference) isOutcomeOfRequest() bool {
 	return d.Answer.Part == PartStatus && (d.step() == 0 || d.Answer.IsWrite)
 }
 
-// step also works for the logs that only tell a request from its effect.
+// step returns the position of the answer in its case, which is 0 for the request of the case. Logs up to release 0.8.0 have no
+// positions, so each effect counts as step 1 there.
 func (d Difference) step() int {
 	if d.IsEffect {
 		return max(1, d.answer().Step)
@@ -78,7 +85,8 @@ func (d Difference) step() int {
 	return d.answer().Step
 }
 
-// addConsequences gives them their lines. The entry is as bad as the worst of them.
+// addConsequences adds sentences about the consequences to an entry. If a consequence is worse than the entry, the entry gets its
+// impact.
 func (e *Entry) addConsequences() {
 	consequences := lists.Filter(e.Differences, func(d *Member) bool { return d.isConsequence })
 	if len(consequences) == 0 {

@@ -94,7 +94,8 @@ func (d Difference) word() string {
 	return differenceWords[d.Kind]
 }
 
-// NeedsGRPC reports whether the script of the difference lacks a request.
+// NeedsGRPC reports whether the difference needs a request over gRPC. Its shell script has such a request only as a comment, so the
+// script alone cannot repeat the difference.
 func (d *Member) NeedsGRPC() bool {
 	isComment := func(line string) bool { return strings.HasPrefix(line, "#") }
 	return slices.ContainsFunc(d.Setup, isComment) || slices.ContainsFunc(d.Requests, isComment)

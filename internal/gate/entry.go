@@ -71,8 +71,11 @@ func List(differences []Difference, results []Result, groupRest func(ids []strin
 	return entries
 }
 
-// Parts divides an entry into what needs a confirmation of its own. Any difference of a part proves that part, and the best example
-// comes first. What only follows from another difference is left out, until that difference is cleared or accepted.
+// Parts divides an entry into the groups of differences that need a confirmation of their own.
+//
+// A title can name several properties and routes, and a confirmation of one does not prove the others. Within a part, one confirmed
+// difference is enough, and the best example comes first. A difference that only follows from another difference is in no part, unless
+// it is listed as a consequence. It gets a part once its leader is cleared or accepted.
 func (e Entry) Parts() (all [][]Difference) {
 	for _, c := range e.claims {
 		for _, members := range c.parts() {
@@ -86,8 +89,8 @@ func (e Entry) Parts() (all [][]Difference) {
 	return all
 }
 
-// worstFirst orders entries of one impact too. Times and orders come last. Before them come server errors,
-// then changes of ordinary requests, then the most cases.
+// worstFirst orders entries by their impact. Among entries with the same impact, changed times and orders come last. The others begin
+// with server errors, then changes of ordinary requests, and then the entries with the most cases.
 func worstFirst(a, b Entry) int {
 	x, y := a.Answer(), b.Answer()
 	return cmp.Or(

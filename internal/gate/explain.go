@@ -9,7 +9,11 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 )
 
-// explain finds the differences that only follow from other differences. Each step leaves the results of the steps before it alone.
+// explain gives a leader to each difference that only follows from another difference.
+//
+// One edit of a server shows in many cases, because cases share their writes and reads: a broken write spoils the data of each case
+// that uses it in its set-up, and a broken read spoils each case that uses it to see an effect. Only differences without a leader
+// become entries. No step replaces a leader that an earlier step has chosen.
 func explain(all []*Member) {
 	for _, ofAnswer := range lists.GroupBy(all, (*Member).answerID) {
 		explainWithinAnswer(ofAnswer)
@@ -55,6 +59,8 @@ func explainWithinAnswer(all []*Member) {
 	}
 }
 
+// explainsInAnswer reports whether a difference explains another difference of the same answer. A renamed property explains the property
+// with the new name, a lost list explains its lost entries, and other items explain another total or checksum.
 func (d Difference) explainsInAnswer(other Difference) bool {
 	a, b := d.answer(), other.answer()
 
@@ -88,7 +94,8 @@ func (d Difference) sightingAt(route string) sighting {
 	return s
 }
 
-// explainByWrites gives each write with a wrong effect the cases that have needed that write for their data, and show the same fault.
+// explainByWrites looks for cases whose set-up has used a broken write. If such a case shows the same fault as that write, the write
+// becomes its leader.
 func explainByWrites(all []*Member) {
 	broken := brokenWrites(all)
 
@@ -107,8 +114,10 @@ func explainByWrites(all []*Member) {
 	}
 }
 
-// brokenWrites returns the changed effects of ordinary writes that no single read explains: the read works in its own ordinary case,
-// or two reads agree on other items.
+// brokenWrites returns the ordinary writes that store other data than before.
+//
+// A case sees the effect of its write only through a read, so a difference there can come from either request. The write is to blame
+// if the read has no such difference in its own ordinary case, or if two reads agree that whole items differ.
 func brokenWrites(all []*Member) map[sighting]*Member {
 	ordinary := lists.Filter(all, func(d *Member) bool { return d.Answer.IsOrdinary })
 	reads := directChanges(ordinary)
@@ -126,7 +135,8 @@ func brokenWrites(all []*Member) map[sighting]*Member {
 	return broken
 }
 
-// isOfWrittenData reports whether a read after a write shows other data. A write does not decide on the form of that answer.
+// isOfWrittenData reports whether a read after a write shows other items or values. A lost or added property does not count, because
+// the read decides which properties its answer has.
 func (d Difference) isOfWrittenData() bool {
 	return d.IsEffect && (d.answer().isOfItems() || d.answer().form() == otherValue)
 }
@@ -143,7 +153,8 @@ func directChanges(all []*Member) map[sighting][]*Member {
 	return direct
 }
 
-// explainByReads gives a changed read the cases that use it to see their effect. All other changes of written data belong to their writes.
+// explainByReads looks for cases that see the effect of their write through a changed read, and makes that read their leader. If no
+// read explains the changed data of a case, its write gets the blame.
 func explainByReads(all []*Member) {
 	reads := directChanges(all)
 
@@ -174,7 +185,10 @@ func explainByFreshData(all []*Member) {
 	}
 }
 
-// explainErrorCounts gives a new server error of a route the count of that status, because the set-up of other cases meets the error too.
+// explainErrorCounts joins the count of a route's errors with the changed answer that has the same status.
+//
+// If a route now answers 500, the set-up of other cases meets that error too, and the run counts it as an intermittent error. Both
+// have one cause, so they must be one entry.
 func explainErrorCounts(all []*Member) {
 	for _, counted := range lists.Filter(all, func(d *Member) bool { return d.Count > 0 }) {
 		at := slices.IndexFunc(all, func(d *Member) bool {

@@ -15,7 +15,8 @@ type trait struct {
 	needsEarlierRequests bool
 	// widespread is the name of a header or a property.
 	widespread string
-	// isWidespread outlasts all merges, so that a user who accepts such an entry accepts no status and no lost data.
+	// isWidespread is kept in all merges, so a widespread change never shares an entry with another kind of change. Otherwise a user
+	// who accepts a new header could also accept a changed status or lost data.
 	isWidespread bool
 	// access says whether a request is now allowed or forbidden.
 	access string
@@ -65,7 +66,8 @@ func newEntry(leaders []*Member) Entry {
 	}
 	first := leaders[0]
 
-	// Cases without their data say nothing new, if the entry has the failing step itself.
+	// A blocked case could not create its data. If the entry has the failing request itself, blocked cases add nothing, and get no
+	// sentence.
 	claims := claimsOf(lists.Filter(leaders, func(d *Member) bool { return d.answer().IsBlocked == first.answer().IsBlocked }))
 	return Entry{
 		Title: claims[0].String(), Word: first.word(), Impact: first.impact(), Differences: leaders, claims: claims,
@@ -75,7 +77,9 @@ func newEntry(leaders []*Member) Entry {
 
 // groupLeaders groups the differences that no other difference explains: first by their traits, and then by where they show.
 func groupLeaders(leaders []*Member) [][]*Member {
-	// A new check of the server also replaces other errors, and those cases belong to its entry. Likewise, other errors replace a lost check.
+	// A new validation in the server refuses requests that have worked, and also requests that have had another error. Both belong to
+	// one entry, so the new errors are collected first. The same holds for a removed validation: some of its requests now work, and
+	// others now meet a later error.
 	isNewError := map[string]bool{}
 	isLostError := map[[2]string]bool{}
 	for _, d := range leaders {
@@ -98,8 +102,8 @@ func groupLeaders(leaders []*Member) [][]*Member {
 	return narrow.merged(narrow.byAccess).merged(narrow.byAgedItem).merged(byWrite).merged(byRoutes).merged(byAnswers).merged(byInputs).members
 }
 
-// trait returns what other differences with the same cause in the server would have too. The branches go from the most telling fact
-// to the least.
+// trait returns what a difference probably shares with all differences that have the same cause in the server. The first matching
+// branch wins, so the facts that identify a cause best come first.
 func (d *Member) trait(isNewError map[string]bool, isLostError map[[2]string]bool) trait {
 	a := d.answer()
 	gist := a.After.gist()
@@ -162,7 +166,8 @@ func (g *groups) merged(widen func(trait, []*Member) trait) *groups {
 	return &wider
 }
 
-// byAccess joins the operations that are now open or closed, if they are too many for mistakes in single handlers.
+// byAccess joins the operations whose access has changed in the same direction, if there are more than three. A few can be separate
+// mistakes in their handlers, but so many probably come from one change in the shared check of permissions.
 func (g *groups) byAccess(t trait, _ []*Member) trait {
 	const mostHandlers = 3
 	alike := slices.DeleteFunc(slices.Clone(g.traits), func(other trait) bool { return other.access != t.access })
@@ -172,8 +177,8 @@ func (g *groups) byAccess(t trait, _ []*Member) trait {
 	return t
 }
 
-// byAgedItem joins what the reads of an item show, if fresh data does not show it. A change of several items goes to the item with the
-// most changes.
+// byAgedItem joins the changes that show only in old data, with one group for each item of that data. A change that shows in several
+// items goes to the item with the most changes.
 func (g *groups) byAgedItem(t trait, all []*Member) trait {
 	if showsInFreshData(all) {
 		return t
@@ -206,7 +211,8 @@ func byWrite(t trait, all []*Member) trait {
 	return trait{write: write, isAsNacos: t.isAsNacos}
 }
 
-// byRoutes joins the properties that exactly the same routes have lost or gained. Not every answer of a route has every property.
+// byRoutes joins the properties that exactly the same routes have lost or gained. It compares routes and not answers, because an
+// optional property is only in some answers of its route.
 func byRoutes(t trait, all []*Member) trait {
 	isOther := func(d *Member) bool {
 		return d.answer().form() != removedProperty && d.answer().form() != addedProperty

@@ -13,6 +13,8 @@ const (
 	NoImpact
 )
 
+// impact returns how bad a difference is. The order of the branches matters: a change of access wins over any change of data, and the
+// harmless changes of data come before the general rule for data.
 func (d Difference) impact() Impact {
 	a := d.Answer
 	switch {
@@ -30,7 +32,8 @@ func (d Difference) impact() Impact {
 		return OtherChange
 	}
 
-	// Another caller mostly asks for data that does not exist, so an ordinary error shows that the server has let the request in.
+	// A user other than the administrator mostly asks for data that does not exist. So for that user, "not found" or an ordinary
+	// refusal also shows that the request has passed the check of permissions.
 	isOfCaller := a.IsOfCaller && !d.IsEffect && !a.IsBlocked
 	isLetIn := func(s AnswerSide) bool {
 		return s.Class == AnswerSuccess || (isOfCaller && (s.Class == AnswerNotFound || s.Class == AnswerRefusal))

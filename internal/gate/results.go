@@ -38,8 +38,10 @@ type Exchange struct {
 	Body   string
 }
 
-// failsBecauseOf reports whether a failed check has met one of the new answers of an entry.
-// An entry explains no check with a worse impact, because the check would lose its heading.
+// failsBecauseOf reports whether a failed check has met one of the new answers of an entry. The check is then listed below that entry.
+//
+// The list has a heading for each impact. So an entry never takes a check with a worse impact than its own: lost data would otherwise
+// stand under "Other changes".
 func (r Result) failsBecauseOf(e Entry) bool {
 	if r.Impact >= NoVerdict || e.Impact > r.Impact {
 		return false

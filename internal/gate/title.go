@@ -10,8 +10,10 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
-// claim is one sentence about an entry. It has differences of which each proves a part of that sentence, the best example first.
-// The first claim of an entry is its title. Reports show the other claims too, so that joining them hides nothing.
+// claim is one sentence about an entry, with the differences that the sentence describes. The best example comes first.
+//
+// The first claim of an entry is its title. Reports print the other claims below the title, so the reader still sees each change that
+// the grouping has put into the entry.
 type claim []*Member
 
 // MostInTitle is the number of routes, and of properties, that a claim names.

@@ -63,8 +63,10 @@ func (w Widespread) Has(d Difference) bool {
 	return len(d.Replacements) > 0 && !slices.ContainsFunc(d.Replacements, func(r Replacement) bool { return !w[r.Property] })
 }
 
-// explainWording joins the error answers to the entry of a widespread header. There the header counts as a wording, which would give a
-// second entry with the same title.
+// explainWording adds the error answers to the entry of a widespread header or property.
+//
+// In an error answer, a changed header counts only as a new wording, which does not fail the run. Entries are separated by their
+// outcome, so those answers would otherwise make a second entry with the same title.
 func explainWording(all []*Member) {
 	widespread := lists.Filter(all, func(d *Member) bool {
 		isOnlyHeader := len(d.Replacements) == 1 && d.answer().Property == ContentType // a narrow selection has too few routes
@@ -81,7 +83,8 @@ func explainWording(all []*Member) {
 	}
 }
 
-// phraseWithValues tells the values of a widespread change apart. So a route with a value of its own gets a line, and a confirmation.
+// phraseWithValues describes a widespread change with its old and its new value. A route with other values than the rest then gets a
+// sentence of its own, and so a confirmation of its own.
 func (a AnswerChange) phraseWithValues() phrase {
 	const longest = 60
 	quoted := func(value string) string { return "`" + plaintext.Cut(value, longest) + "`" }

@@ -86,7 +86,8 @@ func (s *suspect) hasCases() bool { return s.kind == changedAnswer || s.kind == 
 // isIntermittent reports whether only some attempts of the main run have shown the suspect.
 func (s *suspect) isIntermittent() bool { return s.attempts.Frequency.Shown < s.attempts.Frequency.Of }
 
-// count adds the results of a round. The new build comes first, because the old build counts only for what the new build does too.
+// count adds the results of a round. It reads the new build first, to learn the values and symptoms of the suspect. A result of the
+// old build counts only if it has such a value or symptom.
 func (s *suspect) count(onNew, onOld []reports.CheckResult) {
 	if s.kind == failedRaces {
 		s.countRaces(onNew, onOld)
@@ -121,7 +122,7 @@ func sum(a, b reports.Frequency) reports.Frequency {
 	return reports.Frequency{Shown: a.Shown + b.Shown, Of: a.Of + b.Of}
 }
 
-// learn keeps the way in which a repetition on the new build shows the suspect.
+// learn records the values and symptoms with which a repetition on the new build shows the suspect.
 func (s *suspect) learn(c reports.CheckResult) {
 	if s.kind == newFailure && isNewFailure(c) {
 		s.symptoms = append(s.symptoms, c.Observed())
@@ -168,7 +169,10 @@ func (s *suspect) wrongAnswersIn(c reports.CheckResult) (all []reports.Differenc
 	return all
 }
 
-// frequencyOfAnswer is frequencyIn for a changed answer. Attempts with a server error count only if that error is among the wrong answers.
+// frequencyOfAnswer is frequencyIn for a changed answer.
+//
+// An attempt that ends in a server error normally proves nothing, so it is not among the usable attempts. But if that error is itself
+// a wrong answer of the suspect, the attempt counts.
 func (s *suspect) frequencyOfAnswer(c reports.CheckResult) reports.Frequency {
 	usable := c.Baseline.Repeated[s.Case]
 	total := reports.Frequency{Of: usable}
@@ -210,7 +214,8 @@ func (s *suspect) frequencyIn(c reports.CheckResult) reports.Frequency {
 	return reports.Frequency{}
 }
 
-// differenceIn finds the suspect among the differences of a result. In old data, chance decides which case shows a cause.
+// differenceIn finds the suspect among the differences of a result. For old data, any case with the same cause matches, because chance
+// decides which case shows a change there.
 func (s *suspect) differenceIn(c reports.CheckResult) (found reports.Difference, isShown bool) {
 	if c.Baseline == nil {
 		return found, false
@@ -226,8 +231,11 @@ func (s *suspect) differenceIn(c reports.CheckResult) (found reports.Difference,
 	return found, isShown
 }
 
-// hasValueOf is false if each build always has its own value, so that an outdated baseline hides no change. A value that differs
-// between two starts of one build, such as a process id, matches any value.
+// hasValueOf reports whether a difference has the value of the suspect.
+//
+// If the baseline is outdated, both builds can differ from it, each with a steady value of its own. The old build must not clear the
+// suspect then, so the values must be equal. But a value that differs between two starts of one build, such as a process id, matches
+// any value.
 func (s *suspect) hasValueOf(d reports.Difference) bool {
 	return len(s.values) > 1 || s.values[0] == d.Value || d.Attempts.IsRandom
 }

@@ -31,13 +31,15 @@ type Evidence struct {
 const Open reports.Decision = ""
 
 const (
-	// significance is the probability that chance gives any suspect of a run frequencies that count as different.
+	// significance is the highest accepted probability that chance alone makes the two builds look different for any suspect of a run.
+	// Each suspect gets an equal share of that probability.
 	significance = 0.01
 	// fewestRepetitions are needed for a confirmation before the last round.
 	fewestRepetitions = 3
 	// usualShare is the share of the repetitions that must show a suspect which the old build has never shown.
 	usualShare = 0.75
-	// jointShare is that share for all cases with one cause. Those cases can share their data, so one accident can show in each of them.
+	// jointShare is the share of the repetitions that must show a cause if all its cases are counted together. Those cases can share
+	// their data, so one accident can show in each of them, and a low share would prove nothing.
 	jointShare = 0.2
 	// similarShares is the largest distance between two shares that needs no further round.
 	similarShares = 0.25
@@ -74,7 +76,8 @@ func weigh(e Evidence) (_ reports.Decision, isClear bool) {
 	case e.Old.Of == 0:
 		return reports.DecisionNotRepeated, false
 
-	// Two stored attempts at an unsteady route prove little, so the new build must always give one answer.
+	// Without the old build, the only control is the two attempts in the baseline. On a route whose answers vary, those attempts may
+	// agree by chance. So the suspect counts as a change only if the new build gives the same new answer in all attempts.
 	case e.IsOldStored && e.MayVary && (!isAlways || e.IsRandom):
 		return reports.DecisionVaries, true
 	case e.IsOldStored && e.MayVary:

@@ -10,7 +10,11 @@ import (
 // sampleSize is how many suspects of an entry are repeated first. If one of them is confirmed, the others need no repetition.
 const sampleSize = 4
 
-// hasHadLastRound gives the third round only to a failure that has shown in both of its two repetitions. Chance does that too often.
+// hasHadLastRound reports whether a suspect gets no further round.
+//
+// Most suspects get at most two rounds. Some scenarios run only once in each round, so their failure then has only two repetitions. A
+// failure that comes by chance shows twice in a row too often to blame the build. So a failure that has shown in both of two
+// repetitions gets a third round.
 func (s *suspect) hasHadLastRound() bool {
 	needsThird := s.kind == newFailure && s.New == reports.Frequency{Shown: 2, Of: 2}
 	return s.rounds == len(rounds) || (s.rounds == len(rounds)-1 && !needsThird)
@@ -23,7 +27,7 @@ type key struct{ check, testCase, cause string }
 type List struct {
 	// LossCodes are the reason codes of the failures that are cleared only if the old build shows them too.
 	LossCodes []string
-	// RunsAlone reports whether the repetitions of a check must follow the others. It may be nil.
+	// RunsAlone reports whether the repetitions of a check must not run beside other checks. It may be nil.
 	RunsAlone func(check string) bool
 
 	baseline *reports.Baseline
@@ -57,8 +61,10 @@ func (l *List) Next(run *reports.Run) Round {
 	return Round{}
 }
 
-// forOneRun leaves the failure of a whole check to a later run, if this run repeats single cases of that check.
-// Those cases could not show the failure, and would so clear it.
+// forOneRun returns the suspects that can be repeated in the same run.
+//
+// A run sends either all cases of a check or some named cases. If it sent only named cases, the failure of the whole check could not
+// show, and would be cleared wrongly. So such a failure waits for a later run.
 func forOneRun(suspects []*suspect) []*suspect {
 	cases := casesOf(suspects)
 	return lists.Filter(suspects, func(s *suspect) bool { return s.hasCases() || len(cases[s.Check]) == 0 })
@@ -94,7 +100,8 @@ func (l *List) entriesOf(run *reports.Run) (entries [][]*suspect) {
 		entries = append(entries, members)
 	}
 
-	// A slow run of the baseline does not excuse a failure.
+	// A check has no result in the baseline if that run was too slow for it. This says nothing about the old build, so a failure of
+	// that check is a suspect too.
 	for _, c := range run.Checks {
 		if l.isFailureWithoutBaseline(c) {
 			entries = append(entries, []*suspect{l.add(ofFailure(c, l.baseline))})
@@ -117,7 +124,10 @@ func (l *List) add(s *suspect) *suspect {
 	return l.byKey[k]
 }
 
-// toRepeat returns the suspects of an entry that need a further round. A sample can confirm an entry, but only all can clear it.
+// toRepeat returns the suspects of an entry that need a further round.
+//
+// An entry can have thousands of suspects, and one confirmed suspect is enough to fail the run. So the first round repeats only a
+// sample. If that sample confirms nothing, all the suspects are repeated, because any of them can be the real change.
 func (l *List) toRepeat(entry []*suspect) (chosen []*suspect) {
 	if slices.ContainsFunc(entry, func(s *suspect) bool { return s.Decision == reports.DecisionChanged }) {
 		return nil
@@ -137,8 +147,8 @@ func (l *List) toRepeat(entry []*suspect) (chosen []*suspect) {
 	return lists.Filter(chosen, func(s *suspect) bool { return s.Decision == Open })
 }
 
-// quickest returns the first suspects, which are the easiest to repeat. One that runs alone would make the whole round many times as
-// long, so it is chosen only for lack of others.
+// quickest returns the sample for the first round. The suspects are already ordered by how easy they are to repeat. A check that runs
+// alone makes the round many times as long, so it is chosen only if the entry has no other check.
 func (l *List) quickest(suspects []*suspect) []*suspect {
 	sideBySide := lists.Filter(suspects, func(s *suspect) bool { return l.RunsAlone == nil || !l.RunsAlone(s.Check) })
 	if len(sideBySide) > 0 {
@@ -194,7 +204,8 @@ func (l *List) evidenceOf(s *suspect) Evidence {
 	return e
 }
 
-// stored returns the attempts that the baseline has for a suspect. None of them shows it.
+// stored returns the attempts of the baseline, which stand in for an old build that cannot be run. A baseline has two attempts at a
+// case, and one result of a check unless that check was inconclusive. None of them shows the suspect.
 func (l *List) stored(s *suspect) reports.Frequency {
 	switch {
 	case s.kind == changedAnswer:

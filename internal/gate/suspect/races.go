@@ -13,8 +13,10 @@ type race struct {
 	onNew, onOld reports.Frequency
 }
 
-// racesIn returns the races that have newly failed a check. It returns none if the check must be repeated whole.
-// With a baseline, only races and the cases for the wording fail by their recordings, and both kinds are repeated alike.
+// racesIn returns the races that have newly failed a check, or nil if the whole check must be repeated.
+//
+// In a run with a baseline, most cases are compared with that baseline. Only races and the cases for the wording are still compared
+// with the recording of Nacos, so only they can fail the check in this way. Both kinds are repeated as races.
 func racesIn(c reports.CheckResult, baseline *reports.Baseline) (all []*race) {
 	if c.Code != reports.CaseDiffers {
 		return nil
@@ -29,7 +31,8 @@ func racesIn(c reports.CheckResult, baseline *reports.Baseline) (all []*race) {
 	return all
 }
 
-// countRaces gives the suspect the counts of the race that tells the builds apart best. So a race that both builds fail hides no other.
+// countRaces counts each race separately, and gives the suspect the counts of the race in which the new build is worse by the most.
+// With a sum, a race that both builds fail could hide a race that only the new build fails.
 func (s *suspect) countRaces(onNew, onOld []reports.CheckResult) {
 	for _, r := range s.races {
 		r.onNew = sum(r.onNew, r.frequencyIn(onNew, s.Check))
@@ -41,7 +44,8 @@ func (s *suspect) countRaces(onNew, onOld []reports.CheckResult) {
 	s.Old = clearest.onOld
 }
 
-// excess is largest for a race without repetitions, because other races must not clear it.
+// excess returns how much more often the new build fails a race than the old build. A race that could not be repeated gets the highest
+// value, so that the results of other races cannot clear the suspect.
 func (r *race) excess() float64 {
 	if r.onNew.Of == 0 {
 		return 1

@@ -24,7 +24,8 @@ func (l *List) ToAskAgain(run *reports.Run, canAsk func(check string) bool) Roun
 	return Round{Cases: casesOf(l.current), Times: 2, SequentialTimes: 1}
 }
 
-// CountAskedAgain gets the results of that round. A suspect without a result has not been seen to end.
+// CountAskedAgain gets the results of that round, and notes which suspects the server no longer shows each time. A suspect without a
+// result counts as still present.
 func (l *List) CountAskedAgain(results []reports.CheckResult) {
 	for _, s := range l.current {
 		asked := *s
@@ -38,7 +39,8 @@ func (l *List) NextReplay(placeOf func(check string) string) Round {
 	waiting := lists.Filter(l.repeated, (*suspect).needsReplay)
 	l.current = forOneRun(lists.Filter(waiting, func(s *suspect) bool { return placeOf(s.Check) == placeOf(waiting[0].Check) }))
 
-	// One replay can clear a suspect, and the first round has too few attempts to tell a frequent fault from chance.
+	// A single replay can clear a suspect. So it has the size of the second round: the first round has too few attempts to tell a
+	// frequent fault from chance.
 	round := rounds[1]
 	round.Cases = casesOf(l.current)
 	return round

@@ -26,7 +26,8 @@ import (
 // composeNames are the files that Compose looks for, in its order.
 var composeNames = []string{"compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"}
 
-// project is the part of a loaded Compose file that concerns Nacos. The library's own type would refuse a value that is not known.
+// project is the part of a loaded Compose file that concerns Nacos. The type of the Compose library cannot be used, because it refuses
+// a marker for an unknown value in a field such as a port.
 type project struct {
 	Services         map[string]service
 	Configs, Secrets map[string]struct{ File, Content string }
@@ -37,7 +38,8 @@ type project struct {
 	hasUnreadVariables bool
 	// needsFileOptions is true if Compose would not find the files by itself.
 	needsFileOptions bool
-	// hasAddedLine is true for a file of the first format, which has got the key "services".
+	// hasAddedLine is true for a file in the first format of Compose, which lacks the key "services". That key is added in a line of
+	// its own, so the line numbers differ from those of the file.
 	hasAddedLine bool
 
 	// awaited has the services whose health another service waits for, and published the outer ports of all services.
@@ -102,7 +104,8 @@ func (p *project) listedFiles() (paths []string) {
 	return paths
 }
 
-// readListed follows Compose, for which the paths in all files begin at the first file.
+// readListed reads the files that COMPOSE_FILE lists. As in Compose, relative paths in all those files begin at the folder of the
+// first file.
 func (p *project) readListed(paths []string) ([]*Node, error) {
 	var files []types.ConfigFile
 	for _, path := range paths {
@@ -276,7 +279,8 @@ func ReadService(config, name string) (*Node, error) {
 
 // load merges the files with what they include and extend. It has no loader for remote files.
 func (p *project) load(files []types.ConfigFile) (err error) {
-	// The validation would refuse unknown values and the keys of other versions. Without it, the library panics for some wrong types.
+	// Validation is off, because it would refuse the markers for unknown values, and the keys of other versions of Compose. Without
+	// validation, the library panics for some values of a wrong type.
 	defer func() {
 		if recover() != nil {
 			err = errors.New("a value has a wrong type")

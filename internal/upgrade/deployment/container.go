@@ -135,7 +135,8 @@ func (n *Node) mount(volumes []volume) {
 		if has(upgrade.CustomProperties) && v.files == nil && !exists(v.hostPath) {
 			n.addUnknownFile(upgrade.CustomProperties, v.source)
 
-			// Many projects have copied this mount from the official examples, and never had the file.
+			// Many projects have copied this mount from the official examples, and never had the file. So a missing file inside the
+			// project is not reported as unread. A path outside the project may well exist on the real host.
 			if !filepath.IsLocal(v.shortPath) && !has(MainFile) {
 				n.UnreadCustom = v.source
 			}
@@ -224,8 +225,9 @@ func (n *Node) runCommand(command string) {
 	}
 }
 
-// Complete adds what the new image has to a container, and takes from the running container what its definition does not show.
-// It reports whether it needed the running container.
+// Complete fills the gaps in the definition of a container. The new image supplies the files and variables that the definition does
+// not set. The running container supplies those that the definition names, but that could not be read. The result is true if the
+// running container was needed.
 func (n *Node) Complete(image, running *Node) (usesRunning bool) {
 	usesRunning = len(n.moreVariables) > 0
 
@@ -252,7 +254,8 @@ func (n *Node) Complete(image, running *Node) (usesRunning bool) {
 		}
 	}
 
-	// The environment of the running container shows neither its command nor its init containers.
+	// The running node was read from its environment and files, which show neither its command nor its init containers. So it gets
+	// those from the definition.
 	running.IsContainer = true
 	running.Arguments = n.Arguments
 	running.hasPeerFinder = n.hasPeerFinder

@@ -16,7 +16,8 @@ var mysqlURL = regexp.MustCompile(`^jdbc:(?:mysql|mariadb)://([\w.-]+)(?::(\d+))
 
 func (s *Server) databaseUser() Value { return s.Value("db.user.0", "db.user[0]", "db.user") }
 
-// Database prefers the published port of a database in the same Compose project, whose name only containers can resolve.
+// Database returns the address and the user of the database. If that database is a service of the same Compose project, only
+// containers can resolve its name. So the result has its published port on this machine, if it has such a port.
 func (s *Server) Database() Database {
 	d := Database{User: s.publicText(s.databaseUser())}
 

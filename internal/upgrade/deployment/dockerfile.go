@@ -103,7 +103,8 @@ func assignmentsIn(words []string) map[string]string {
 	return values
 }
 
-// copied takes a target without an ending for a folder, and a pattern for its whole folder.
+// copied returns a COPY of a Dockerfile as a volume. A target without a file extension counts as a folder. A source with a wildcard
+// counts as its whole folder, unless it names jars.
 func (p *project) copied(source, target string) volume {
 	if strings.Contains(filepath.Base(source), "*") && filepath.Ext(source) != ".jar" {
 		source = filepath.Dir(source)

@@ -66,7 +66,8 @@ func ReadFolder(dir string) (*Node, error) {
 	return n, nil
 }
 
-// needsImage reports whether the node lacks properties, or has a variable that neither startup.sh nor Spring would read.
+// needsImage reports whether the settings make sense only in a container. That holds if the node has no properties, or has a variable
+// of Nacos that only the script of the image would read, and neither startup.sh nor Spring.
 func (n *Node) needsImage() bool {
 	s := n.At(upgrade.UsualVersion)
 	read := []string{"JAVA_OPT", "JAVA_OPT_EXT"}
@@ -82,7 +83,7 @@ func (n *Node) needsImage() bool {
 	return len(n.files[MainFile].properties) == 0
 }
 
-// becomeContainer is for a folder with files of variables.
+// becomeContainer makes the node a container, because its folder has files with the variables of an image.
 func (n *Node) becomeContainer() {
 	n.IsContainer = true
 	if len(n.files[MainFile].properties) == 0 {
@@ -99,7 +100,9 @@ func (n *Node) readTraces(dir string) {
 	hasDerby := exists(dir, "data", "derby-data")
 	isReplicated := exists(dir, "data", "protocol", "raft", "nacos_config")
 
-	// Derby's folder stays behind after a move to a database, so a cluster that names a database needs the Raft group as well.
+	// Derby's folder alone does not prove embedded storage, because that folder stays behind after a move to an external database. If
+	// a cluster also names a database, only the Raft group for configurations proves it: Nacos creates that group only with embedded
+	// storage.
 	if isReplicated || (hasDerby && (n.members == "" || !n.At(upgrade.UsualVersion).NamesDatabase())) {
 		n.Storage = Embedded
 	}
@@ -115,7 +118,8 @@ var (
 	// startsStandalone and startsEmbedded match a call of the official script, or its edited defaults.
 	startsStandalone = regexp.MustCompile(`(?m)^[^#\n]*\bstartup\.sh.*\s-m\s+standalone|^export\s+MODE=["']?standalone`)
 	startsEmbedded   = regexp.MustCompile(`(?m)^[^#\n]*\bstartup\.sh.*\s-p\s+embedded|^export\s+EMBEDDED_STORAGE=["']?embedded`)
-	// fixedOptions matches the lines outside of conditions, which the script indents.
+	// fixedOptions matches the options that the start script always adds. The script indents the lines inside its conditions, so those
+	// lines do not match.
 	fixedOptions = regexp.MustCompile(`(?m)^JAVA_OPT="\$\{?JAVA_OPT\}?\s([^"$]*)"`)
 )
 

@@ -52,7 +52,10 @@ func (n *Node) hide(v volume) {
 	}
 }
 
-// lookUp takes a file for absent only if the volume was seen with other files. An empty or missing folder may be filled on the real host.
+// lookUp returns what a volume has at a path.
+//
+// A file on this machine counts as absent only if its volume has other files. An empty or missing folder may be filled on the real
+// host, and the plan must not claim that the server lacks the file there.
 func (v volume) lookUp(rest string) Mount {
 	m := Mount{Source: v.source}
 	content, isListed := v.files[rest]

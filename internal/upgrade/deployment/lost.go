@@ -23,7 +23,11 @@ func (s *Server) LostVariables(old *Server) []string {
 	return slices.DeleteFunc(slices.Compact(names), func(name string) bool { return !s.needsVariable(name, old) })
 }
 
-// needsVariable reports whether restoring a variable of the old server changes a vital setting. It does not if the value is now in a file.
+// needsVariable reports whether this server needs a variable that only the old server has.
+//
+// A missing variable is not always a mistake: the operator may have moved its value into a file, or the new release may not read it.
+// So the function computes the settings again with the variable restored. The variable is needed if a vital setting then has another
+// value.
 func (s *Server) needsVariable(variable string, old *Server) bool {
 	if s.Node.Variables[variable].Text != "" || old.Node.Variables[variable].Text == "" {
 		return false
@@ -40,12 +44,16 @@ func (s *Server) needsVariable(variable string, old *Server) bool {
 		differs := cmp.Or(s.Value(property).Text, reading.Default) != cmp.Or(restored.Value(property).Text, reading.Default)
 		isOverridden := row.OverriddenBy != "" && len(s.readNames(row.OverriddenBy)) > 0 && s.Value(row.OverriddenBy).Text != ""
 
-		// A difference does no harm if another property wins anyway. The rules for renamed properties report the other case.
+		// Two kinds of differences do not count. A property that another property overrides has no effect. A property that was renamed
+		// between the two releases gets its own finding in the plan.
 		return differs && !isOverridden && !row.Renamed.IsBetween(old.Version, s.Version)
 	})
 }
 
-// vitalNames returns the vital properties that the release reads, with the items of lists.
+// vitalNames returns the names of the vital properties that this release reads.
+//
+// A row of settings.yaml such as db.user* stands for a list. A variable can set that list although no file names it, so the name of
+// the list and of its first item are always included.
 func (s *Server) vitalNames() []string {
 	names := s.AllNames()
 	for _, row := range upgrade.Settings() {

@@ -76,7 +76,8 @@ var (
 	otherKinds    = []string{"ConfigMap", "Secret", "Service", "Kustomization"}
 )
 
-// readManifest also takes objects from the files beside the manifest, apart from the files with another deployment of Nacos.
+// readManifest returns the servers of a manifest. Their ConfigMaps, Secrets and Services are often in other files, so it also reads
+// the manifests in the same folder. It leaves out each file that has another deployment of Nacos.
 func readManifest(path, text string) ([]*Node, error) {
 	all, err := parseObjects(path, text)
 	if err != nil {
@@ -124,10 +125,10 @@ func parseObjects(path, text string) (all objects, err error) {
 		}
 
 		o := &object{file: filepath.Base(path)}
-		if wrong := document.Decode(o); wrong == nil {
+		if decodeErr := document.Decode(o); decodeErr == nil {
 			all = append(all, o)
 		} else if len(objects{o}.nodes()) > 0 { // any other object counts as missing
-			err = wrong
+			err = decodeErr
 		}
 	}
 
@@ -188,7 +189,8 @@ func (all objects) nodes() []*Node {
 			p.labels = o.Metadata.Labels
 		}
 
-		// Each container gets variables for all Services. So a model of each application would need memory with the square of their number.
+		// Kubernetes gives each container variables for all Services. With thousands of applications in a manifest, a node for each
+		// container would need memory that grows with the square of their number. So only the likely servers become nodes.
 		for _, c := range p.spec.Containers {
 			if hasOfficialImage && !isOfficial(c.Image) {
 				continue
@@ -207,7 +209,8 @@ func (all objects) hasController() bool {
 	return slices.ContainsFunc(all, func(o *object) bool { return o.Kind == "StatefulSet" || o.Kind == "Deployment" })
 }
 
-// in returns the objects that can be in a namespace. An object without a namespace gets that from kubectl.
+// in returns the objects that can be in a namespace. An object without a namespace can be in any, because kubectl chooses its
+// namespace.
 func (all objects) in(namespace string) objects {
 	return slices.DeleteFunc(slices.Clone(all), func(o *object) bool {
 		return namespace != "" && o.Metadata.Namespace != "" && o.Metadata.Namespace != namespace

@@ -93,7 +93,8 @@ type pod struct {
 	running map[string]Variable
 }
 
-// looksLikeServer searches the Services only for a container that has other signs of a server.
+// looksLikeServer reports whether a container without an official image seems to run Nacos. A search of all Services is slow in a
+// large manifest, so it is made only if the container has other signs of a server.
 func (p pod) looksLikeServer(c podContainer) bool {
 	n := newContainer(p.workload.Metadata.Name, c.Image)
 	p.addVariables(n, c)

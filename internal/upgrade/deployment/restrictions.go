@@ -8,8 +8,9 @@ import (
 	"strings"
 )
 
-// The official images run as root, and write below /home/nacos and /tmp. Whether a server starts with less depends on the owners of its
-// volumes and on its load, which no definition shows. So a restriction is no problem, but it rules out the verdict "it starts".
+// The official images run as root, and write below /home/nacos and /tmp. Whether a server starts with fewer rights or less memory
+// depends on the owners of its volumes and on its load, which no definition shows. So the plan reports no problem for a restriction,
+// but it also does not say that the server starts.
 
 type securityContext struct {
 	IsReadOnly string `yaml:"readOnlyRootFilesystem"`

@@ -118,7 +118,8 @@ func (s *Server) filesNamed(base string) (layers []layer) {
 	return layers
 }
 
-// mainFiles follows CUSTOM_SEARCH_LOCATIONS in the start script of the images.
+// mainFiles returns the main files of properties, beginning with the file that wins. The order is that of CUSTOM_SEARCH_LOCATIONS in
+// the start script of the images.
 func (s *Server) mainFiles() []layer {
 	image := s.imageProperties()
 	layers := append([]layer{image}, s.filesNamed("application")...)
@@ -131,7 +132,8 @@ func (s *Server) mainFiles() []layer {
 		return slices.Insert(layers, 0, custom)
 	}
 
-	// Spring takes a whole list, such as db.user, from one source.
+	// Spring takes a whole list, such as db.user, from one source. So if the image sets the first item of a list, no item in the
+	// custom file counts.
 	custom.properties = maps.Clone(custom.properties)
 	maps.DeleteFunc(custom.properties, func(name, _ string) bool {
 		row, _ := upgrade.FindProperty(name)
@@ -140,7 +142,8 @@ func (s *Server) mainFiles() []layer {
 	return append(layers, custom)
 }
 
-// profiles begins with the last active profile. StandaloneProfileApplicationListener adds the profile of a single server.
+// profiles returns the files of the active profiles. The last profile wins, so it comes first. StandaloneProfileApplicationListener
+// adds the profile of a single server.
 func (s *Server) profiles() (layers []layer) {
 	var names []string
 	if s.findMode().Is(Standalone) {
@@ -164,7 +167,8 @@ func (s *Server) profiles() (layers []layer) {
 	return layers
 }
 
-// imports stands for the files that further properties of Spring bring in.
+// imports returns an unread source for each property with which Spring loads further files, such as spring.config.import. Those files
+// are not read, so the values that they could set are in doubt.
 func (s *Server) imports() (layers []layer) {
 	for _, name := range []string{"spring.config.import", "spring.config.activate.on-profile"} {
 		if s.Value(name).IsSet() {
@@ -172,7 +176,8 @@ func (s *Server) imports() (layers []layer) {
 		}
 	}
 
-	// Spring reads these properties before any file. A whole command line has them from the start script.
+	// Spring reads these properties before any file, so they have no effect in a file. The complete command line of a running server
+	// always has them from the official start script, and that is no reason for doubt.
 	for _, name := range []string{"spring.config.location", "spring.config.additional-location", "spring.config.name"} {
 		v := s.Value(name)
 		isOfScript := s.Node.HasAllArguments && v.Origin == FromArgument

@@ -18,7 +18,8 @@ type Value struct {
 	Origin Origin
 	// Place is the file, or the variable with the option.
 	Place string
-	// Doubt names a source that could not be read, and can give the server another text. With IsPartial, it surely does.
+	// Doubt names a source that could not be read, and may give the server another text. IsPartial is true if a part of the text
+	// certainly comes from that source.
 	Doubt     string
 	IsPartial bool
 	// Variables and Properties went into the text. Undefined has the placeholders whose values are not known.
@@ -33,7 +34,8 @@ func (v Value) IsSet() bool { return v.Origin != Unset }
 // IsChosen reports whether the value is from the user, and not a default of the code or the image.
 func (v Value) IsChosen() bool { return v.Origin > FromImage || len(v.Variables) > 0 }
 
-// IsLocal reports whether the table knows the setting as local, and no placeholder has brought in a secret or a setting that is not.
+// IsLocal reports whether settings.yaml marks the setting as local, and its whole text is known. It is false if a placeholder has
+// brought a secret, or the value of a setting that is not local, into a setting that is no secret.
 func (v Value) IsLocal() bool {
 	row, _ := upgrade.FindProperty(v.Name)
 	isForeign := func(name string) bool {

@@ -19,8 +19,10 @@ var (
 	assignedName = regexp.MustCompile(`(?m)^\s*(?:export\s+)?([\w.-]+)[\t ]*[=:]`)
 )
 
-// orUnknown makes a variable unknown if no file defines it, because the user's shell may. It leaves out the names that some
-// patterns find in a text, for which the parser has another value.
+// orUnknown returns a lookup that gives a marker for each variable that no file defines.
+//
+// Compose would take such a variable from the user's shell, so its value is unknown, and not empty. The patterns find the names in the
+// text for which the parser has another value. Those names get no marker.
 func orUnknown(lookup template.Mapping, text string, patterns ...*regexp.Regexp) func(string) (string, bool) {
 	hasOtherValue := map[string]bool{}
 	for _, pattern := range patterns {
@@ -34,7 +36,8 @@ func orUnknown(lookup template.Mapping, text string, patterns ...*regexp.Regexp)
 			return value, isSet
 		}
 
-		// Any other name can be a part of a password with a dollar sign.
+		// A password can have a dollar sign, and the text after that sign looks like a variable. The marker is shown to the user, so
+		// it has the name only if that name is in braces, or is a setting of Nacos in capitals.
 		_, isSetting := upgrade.FindSetting(name)
 		if !strings.Contains(text, "${"+name) && (!isSetting || name != strings.ToUpper(name)) {
 			return unknown("a variable of your shell"), true
@@ -83,7 +86,8 @@ func (p *project) parseRawVariables(text string) map[string]string {
 
 var literalLine = regexp.MustCompile(`^(?:export\s+)?([\w.-]+)=(.*)$`)
 
-// parseLooseVariables is for a file whose reader is not known. docker run --env-file takes literally the lines that Compose refuses.
+// parseLooseVariables reads a file of variables when it is not known which program reads that file. It tries the syntax of Compose
+// first. A line that Compose refuses is taken literally, as docker run --env-file takes it.
 func parseLooseVariables(text string) map[string]string {
 	if values := parseVariables(text, nil); values != nil {
 		return values
