@@ -85,6 +85,7 @@ func TestWrongUse(t *testing.T) {
 		says string
 	}{
 		{"unknown", `unknown command "unknown"; see: nacos-tck --help`},
+		{"gate", "to gate a build, use nacos-tck conformance --base OLD"},
 		{"conformanc", "did you mean nacos-tck conformance?"},
 		{"--target http://x", "unknown flag: --target; see: nacos-tck --help"},
 		{"conformance --tagret http://x", "unknown flag: --tagret: did you mean --target?"},

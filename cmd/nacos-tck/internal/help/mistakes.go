@@ -108,6 +108,10 @@ func OnlyCommands(c *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
 	}
+	if args[0] == "gate" && !c.HasParent() { // the manual has this name for a run with --base
+		return exit.Usage(`unknown command "gate": to gate a build, use %s conformance --base OLD; for its speed, use %[1]s bench pair`, c.Name())
+	}
+
 	var names []string
 	for _, command := range c.Commands() {
 		if command.IsAvailableCommand() && command.Name() != "completion" {
