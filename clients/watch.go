@@ -86,8 +86,8 @@ func watchWith(ctx context.Context, o WatchOptions, start watch.Starter, inMemor
 	if config.Progress == nil {
 		config.Progress = func(string) {}
 	}
-	var notStarted error
-	plan, err := watch.Plan(config, o.Options, func(err error) { notStarted = StartError{err} })
+	var startErr error
+	plan, err := watch.Plan(config, o.Options, func(err error) { startErr = StartError{err} })
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +100,7 @@ func watchWith(ctx context.Context, o WatchOptions, start watch.Starter, inMemor
 	log, err := engine.Run(ctx, engine.Session[harness.Lease]{
 		Plan: plan, Environment: env, Header: header, Expectations: o.Expectations, Sink: o.Sink,
 	})
-	return log, errors.Join(err, notStarted)
+	return log, errors.Join(err, startErr)
 }
 
 // applicationName returns the program of a command and the file that it runs, for titles: "java orders.jar".

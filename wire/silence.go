@@ -44,8 +44,8 @@ func (s *silenceable) wait() error {
 
 func (s *silenceable) Read(b []byte) (int, error) {
 	n, err := s.Conn.Read(b)
-	if closed := s.wait(); closed != nil {
-		return 0, closed
+	if waitErr := s.wait(); waitErr != nil {
+		return 0, waitErr
 	}
 	return n, err
 }

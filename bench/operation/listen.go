@@ -135,7 +135,7 @@ func (p *poller) poll(ctx context.Context) error {
 	changed, err := url.QueryUnescape(strings.TrimSpace(answer))
 	for entry := range strings.SplitSeq(changed, "\x01") {
 		id, _, _ := strings.Cut(entry, "\x02")
-		if number, invalid := strconv.Atoi(id[strings.LastIndex(id, "-")+1:]); invalid == nil && number < len(p.known) {
+		if number, parseErr := strconv.Atoi(id[strings.LastIndex(id, "-")+1:]); parseErr == nil && number < len(p.known) {
 			err = errors.Join(err, p.read(ctx, number))
 		}
 	}

@@ -162,8 +162,8 @@ func Parse(name string, content []byte) (*Scenario, error) {
 	problem := func(key, format string, args ...any) {
 		err = errors.Join(err, fmt.Errorf("%s: %s: "+format, append([]any{name, key}, args...)...))
 	}
-	var invalid error
-	if s.Length, invalid = time.ParseDuration(s.Duration); invalid != nil || s.Length <= 0 {
+	var durationErr error
+	if s.Length, durationErr = time.ParseDuration(s.Duration); durationErr != nil || s.Length <= 0 {
 		problem("duration", "expected a time such as 30s, found %q", s.Duration)
 	}
 	if s.RequestTimeout, _ = time.ParseDuration(s.Timeout); s.Timeout != "" && (s.RequestTimeout <= 0 || s.RequestTimeout > time.Hour) {
@@ -178,8 +178,8 @@ func Parse(name string, content []byte) (*Scenario, error) {
 		problem("rampTo", "expected it together with a rate")
 	}
 	err = errors.Join(err, s.CheckSize())
-	if invalid := operation.CheckAPI(s.API); invalid != nil {
-		problem("api", "%w", invalid)
+	if apiErr := operation.CheckAPI(s.API); apiErr != nil {
+		problem("api", "%w", apiErr)
 	}
 	if subscribed := s.Subscriptions * max(s.Connections, s.Instances); subscribed > 0 && subscribed < s.Services && !s.HasClients() {
 		problem("subscriptions", "expected a subscriber for each of the %d services, found %d", s.Services, subscribed)
@@ -197,26 +197,26 @@ func Parse(name string, content []byte) (*Scenario, error) {
 		if o.Share == 0 {
 			o.Share = 1
 		}
-		invalid := operation.Check(o.Name())
+		operationErr := operation.Check(o.Name())
 		if o.Share < 0 || o.Share > maxShare {
-			invalid = errors.Join(invalid, fmt.Errorf("expected a share from 1 to %d, found %d", maxShare, o.Share))
+			operationErr = errors.Join(operationErr, fmt.Errorf("expected a share from 1 to %d, found %d", maxShare, o.Share))
 		}
 		if s.HasClients() && o.Over != operation.NacosBench {
-			invalid = errors.Join(invalid, fmt.Errorf("expected all operations over %s or none, found %s", operation.NacosBench, o.Name()))
+			operationErr = errors.Join(operationErr, fmt.Errorf("expected all operations over %s or none, found %s", operation.NacosBench, o.Name()))
 		}
 		if seen[o.Name()] {
-			invalid = errors.Join(invalid, fmt.Errorf("expected %s once, found it again: give it a larger share", o.Name()))
+			operationErr = errors.Join(operationErr, fmt.Errorf("expected %s once, found it again: give it a larger share", o.Name()))
 		}
 		seen[o.Name()] = true
-		if invalid != nil {
-			mistakes = append(mistakes, fmt.Errorf("%s: %w", positions.Of(fmt.Sprintf("operations[%d]", i)), invalid))
+		if operationErr != nil {
+			mistakes = append(mistakes, fmt.Errorf("%s: %w", positions.Of(fmt.Sprintf("operations[%d]", i)), operationErr))
 		}
 		if len(mistakes) > inputfile.MaxMistakes {
 			break
 		}
 	}
-	if invalid := s.CheckThresholds(); invalid != nil && len(mistakes) == 0 {
-		problem("thresholds", "%w", invalid)
+	if thresholdErr := s.CheckThresholds(); thresholdErr != nil && len(mistakes) == 0 {
+		problem("thresholds", "%w", thresholdErr)
 	}
 	return s, errors.Join(err, inputfile.Join(mistakes))
 }

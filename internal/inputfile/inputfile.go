@@ -45,13 +45,13 @@ const maxPipe = 64 * MiB
 
 // Reader fails after its limit, with an error that names the file.
 type Reader struct {
-	from     io.Reader
-	path     string
-	regular  bool
-	size     int64 // of a regular file
-	limit    int64
-	read     int64
-	tooLarge error
+	from    io.Reader
+	path    string
+	regular bool
+	size    int64 // of a regular file
+	limit   int64
+	read    int64
+	sizeErr error
 }
 
 // Limit returns a reader of at most limit bytes. For a regular file that is larger, the first read fails.
@@ -69,16 +69,16 @@ func Limit(from io.Reader, path string, limit int64) *Reader {
 
 func (r *Reader) setLimit(limit int64, err error) {
 	r.limit = limit
-	r.tooLarge = &fs.PathError{Op: "read", Path: r.path, Err: err}
+	r.sizeErr = &fs.PathError{Op: "read", Path: r.path, Err: err}
 }
 
 func (r *Reader) Read(p []byte) (int, error) {
 	if max(r.size, r.read) > r.limit {
-		return 0, r.tooLarge
+		return 0, r.sizeErr
 	}
 	n, err := r.from.Read(p)
 	if r.read += int64(n); r.read > r.limit {
-		return 0, r.tooLarge
+		return 0, r.sizeErr
 	}
 	return n, err
 }

@@ -69,7 +69,7 @@ func ReadFS(from fs.FS, path string, limit int64) ([]byte, error) {
 
 func (r *Reader) readAll(check Check) ([]byte, error) {
 	if r.size > r.limit {
-		return nil, r.tooLarge
+		return nil, r.sizeErr
 	}
 	var block []byte
 	for n := range Prefixes(int(r.size)) {

@@ -91,8 +91,8 @@ func (r *run) handOver() {
 
 		names := []refserver.InstanceOption{refserver.InNamespace(w.item.Namespace), refserver.InGroup(w.item.Group), refserver.InCluster(w.instance.Cluster)}
 		for _, server := range r.servers {
-			notInSeed := server.StopBeats(w.item.Name, w.instance.IP, w.instance.Port, names...)
-			if notInSeed == nil && w.endsWithConnection() { // over HTTP, the registration has replaced the copy
+			isInSeed := server.StopBeats(w.item.Name, w.instance.IP, w.instance.Port, names...) == nil
+			if isInSeed && w.endsWithConnection() { // over HTTP, the registration has replaced the copy
 				r.Check(server.Deregister(w.item.Name, w.instance.IP, w.instance.Port, names...))
 			}
 		}

@@ -60,8 +60,8 @@ func (d *Distribution) findJava(ctx context.Context, named string) (java, error)
 // openJava takes a program, or the folder of a runtime.
 func openJava(ctx context.Context, name string) (j java, err error) {
 	if j.path, err = exec.LookPath(name); err != nil {
-		inFolder, noFolder := exec.LookPath(filepath.Join(name, "bin", "java"))
-		if noFolder != nil {
+		inFolder, folderErr := exec.LookPath(filepath.Join(name, "bin", "java"))
+		if folderErr != nil {
 			return j, errors.Unwrap(err)
 		}
 		j.path = inFolder

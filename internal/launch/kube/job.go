@@ -199,12 +199,12 @@ func deleteJob(ctx context.Context, client *kubectl.Client, name string) error {
 		return err
 	}
 
-	var left error
+	var deletionErr error
 	poll.Until(ctx, closingTime, podPause/2, func() bool {
-		left = confirmDeletion(ctx, client, name)
-		return left == nil
+		deletionErr = confirmDeletion(ctx, client, name)
+		return deletionErr == nil
 	})
-	return left
+	return deletionErr
 }
 
 func confirmDeletion(ctx context.Context, client *kubectl.Client, job string) error {

@@ -77,16 +77,16 @@ func (r *reader) readAnonymous(ctx context.Context) {
 	versions := slices.Compact([]*api.Version{api.V1, r.API})
 	r.about.Anonymous = map[string]string{}
 	for _, read := range anonymousReads() {
-		var unknown error
+		var readErr error
 		for _, v := range versions {
-			result, isFound := read.try(ctx, anonymous, v).Get(client.Into(&unknown))
+			result, isFound := read.try(ctx, anonymous, v).Get(client.Into(&readErr))
 			if isFound && r.about.Anonymous[read.name] != snapshot.Allowed {
 				r.about.Anonymous[read.name] = result
 			}
 		}
 
 		if r.about.Anonymous[read.name] != snapshot.Allowed {
-			r.unread(seed.Unread{Part: snapshot.Access.Part(), Name: snapshot.AccessKey(read.name).Name}, unknown)
+			r.unread(seed.Unread{Part: snapshot.Access.Part(), Name: snapshot.AccessKey(read.name).Name}, readErr)
 		}
 	}
 }

@@ -73,7 +73,7 @@ func (r *reader) tryAPIs(ctx context.Context, stored snapshot.Snapshot, nodeVers
 func (r *reader) connect(ctx context.Context, nodeVersion string) {
 	const connectTime = 5 * time.Second
 	if release.Is1x(nodeVersion) {
-		r.noGRPC = fmt.Errorf("version %s has no gRPC", nodeVersion)
+		r.grpcErr = fmt.Errorf("version %s has no gRPC", nodeVersion)
 		return
 	}
 	o := r.GRPC
@@ -83,7 +83,7 @@ func (r *reader) connect(ctx context.Context, nodeVersion string) {
 			r.pushed.Store(&api.Answer{Type: m.Type, Body: m.Body})
 		}
 	}
-	r.conn, r.noGRPC = session.Open(ctx, o, session.Setup("nacos-tck", wire.ModuleNaming), connectTime)
+	r.conn, r.grpcErr = session.Open(ctx, o, session.Setup("nacos-tck", wire.ModuleNaming), connectTime)
 }
 
 // attempt sends a request, and returns its answer and why it does not work, or "".
@@ -94,8 +94,8 @@ func (r *reader) try(ctx context.Context, v *api.Version, request string, send a
 	found := seed.ClientAPI{Request: request, Version: v.Name, Node: r.node.HTTP}
 	var a api.Answer
 	poll.Until(ctx, client.RetryTime, client.RetryPause, func() bool {
-		if v == api.GRPC && r.noGRPC != nil {
-			found.Problem = r.noGRPC.Error()
+		if v == api.GRPC && r.grpcErr != nil {
+			found.Problem = r.grpcErr.Error()
 			return true
 		}
 		a, found.Problem = send(ctx, v)

@@ -35,9 +35,9 @@ type reader struct {
 	// token is that of the last login at this node, or empty.
 	token string
 
-	// conn is nil without gRPC, and noGRPC says why.
-	conn   *session.Conn
-	noGRPC error
+	// conn is nil without gRPC, and grpcErr says why.
+	conn    *session.Conn
+	grpcErr error
 	// pushed is the last push, or nil.
 	pushed atomic.Pointer[api.Answer]
 }

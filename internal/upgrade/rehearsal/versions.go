@@ -52,14 +52,14 @@ var versionLike = regexp.MustCompile(`(?i)^v?\d[\d.,x]*$`)
 // toStart is Spec.With where no running server can be meant.
 func toStart(s target.Spec, server string) target.Spec {
 	named := s.With(server)
-	_, missing := os.Stat(server)
-	_, noJar := os.Stat(filepath.Join(server, "target", "nacos-server.jar"))
+	_, statErr := os.Stat(server)
+	_, jarErr := os.Stat(filepath.Join(server, "target", "nacos-server.jar"))
 	switch {
-	case missing != nil && strings.Contains(server, " "):
+	case statErr != nil && strings.Contains(server, " "):
 		s.Process = server
 	case named.IsOwned():
 		return named
-	case noJar == nil:
+	case jarErr == nil:
 		s.Dist = server
 	case versionLike.MatchString(server):
 		s.Line = cmp.Or(fixtures.LineOf(server), server)

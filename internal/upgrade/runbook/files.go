@@ -59,7 +59,7 @@ func CheckReplaceable(dir string) error {
 func SnapshotBeside(results string) string {
 	number, err := strconv.Atoi(strings.TrimPrefix(results, "step-"))
 	file := hop{number: number}.snapshotFile()
-	if _, missing := os.Stat(file); err != nil || missing != nil {
+	if _, statErr := os.Stat(file); err != nil || statErr != nil {
 		return ""
 	}
 

@@ -154,7 +154,7 @@ func (r *Registry) Update(key ServiceKey, in Instance, ephemeral bool) error {
 		return err
 	}
 	if r.b.Metadata.UpdateRegisters {
-		if _, unknown := r.find(key, in.Cluster, in.IP, in.Port); unknown != nil {
+		if _, findErr := r.find(key, in.Cluster, in.IP, in.Port); findErr != nil {
 			return r.register(key, in, ephemeral, Attributes{})
 		}
 	}

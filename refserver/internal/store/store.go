@@ -22,8 +22,8 @@ type Store struct {
 
 	proposals chan *proposal
 	ended     chan struct{}
-	// broken is the error that ended all writing. Only the writer uses it.
-	broken error
+	// writeErr is the error that ended all writing. Only the writer uses it.
+	writeErr error
 }
 
 // ErrClosed is the error of writes to a closed store.

@@ -61,8 +61,8 @@ func (s *Store) gather(first *proposal) []*proposal {
 
 // write writes a batch, or leaves the file as it was.
 func (s *Store) write(batch []*proposal) error {
-	if s.broken != nil {
-		return s.broken
+	if s.writeErr != nil {
+		return s.writeErr
 	}
 	if !slices.ContainsFunc(batch, func(p *proposal) bool { return len(p.writes) > 0 }) {
 		return nil
@@ -77,7 +77,7 @@ func (s *Store) write(batch []*proposal) error {
 	err = fmt.Errorf("write %s: %w", s.path, err)
 	if s.lastTransaction() != before {
 		// The transaction was written, but the disk did not confirm it: the state after a restart is unknown.
-		s.broken = fmt.Errorf("%w; nothing more is written until the server is restarted", err)
+		s.writeErr = fmt.Errorf("%w; nothing more is written until the server is restarted", err)
 	}
 	return err
 }

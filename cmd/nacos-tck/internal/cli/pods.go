@@ -91,8 +91,8 @@ func (f *TargetFlags) WithRunners(c *cobra.Command, d *kube.Deployment, count in
 		return Explain(ctx, err)
 	}
 	defer func() {
-		if left := r.job.Close(); left != nil {
-			err = exit.With(cmp.Or(exit.Code(err), reports.ExitFailed), errors.Join(errors.Unwrap(err), left))
+		if closeErr := r.job.Close(); closeErr != nil {
+			err = exit.With(cmp.Or(exit.Code(err), reports.ExitFailed), errors.Join(errors.Unwrap(err), closeErr))
 		}
 	}()
 

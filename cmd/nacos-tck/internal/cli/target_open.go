@@ -30,8 +30,8 @@ func (f *TargetFlags) Use(c *cobra.Command, o target.Options, run func(*target.S
 		return Explain(c.Context(), err)
 	}
 	defer func() {
-		if left := servers.Close(); left != nil {
-			err = exit.With(cmp.Or(exit.Code(err), reports.ExitFailed), errors.Join(errors.Unwrap(err), left))
+		if closeErr := servers.Close(); closeErr != nil {
+			err = exit.With(cmp.Or(exit.Code(err), reports.ExitFailed), errors.Join(errors.Unwrap(err), closeErr))
 		}
 	}()
 	return Doubt(servers.Source.Target().Interruption, exit.Defect(run(servers)))

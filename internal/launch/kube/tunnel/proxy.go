@@ -77,8 +77,8 @@ func (p *proxy) start(ctx context.Context, args []string) (job *supervisor.Job, 
 		return nil, err
 	}
 	listens := poll.Until(ctx, startTime, dialPause, func() bool {
-		_, missing := os.Stat(p.socket)
-		return missing == nil || job.Status() != ""
+		_, statErr := os.Stat(p.socket)
+		return statErr == nil || job.Status() != ""
 	})
 	if !listens || job.Status() != "" {
 		output, _ := os.ReadFile(p.output.Name()) // the error is clear without it

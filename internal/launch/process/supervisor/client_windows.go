@@ -64,9 +64,9 @@ func (s *Supervisor) Run(c Command) (*Job, error) {
 	if err := cmd.Start(); err != nil {
 		return nil, err
 	}
-	var notAssigned error
-	err := cmd.Process.WithHandle(func(h uintptr) { notAssigned = windows.AssignProcessToJobObject(s.object, windows.Handle(h)) })
-	if err := errors.Join(err, notAssigned); err != nil {
+	var assignErr error
+	err := cmd.Process.WithHandle(func(h uintptr) { assignErr = windows.AssignProcessToJobObject(s.object, windows.Handle(h)) })
+	if err := errors.Join(err, assignErr); err != nil {
 		return nil, errors.Join(err, cmd.Process.Kill(), cmd.Wait())
 	}
 	j := &Job{Pid: cmd.Process.Pid, Done: make(chan struct{})}
