@@ -144,8 +144,8 @@ func (s *set) isFull() bool {
 	return s.most > 0 && len(s.expected) >= s.most
 }
 
-// adder names the client that adds items at a node.
-func (s *set) adder(n *node) string { return fmt.Sprint("adder of ", s.Kind, " ", n.index) }
+// adder names the client that adds items at a node. Only people read this name: no verdict and no expectation depends on it.
+func (s *set) adder(n *node) string { return fmt.Sprint("writer of ", s.Kind, " ", n.index) }
 
 // addedItem is an item with the entry that removes it at the end.
 type addedItem struct {
