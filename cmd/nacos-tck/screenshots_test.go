@@ -4,12 +4,19 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"context"
 	"encoding/json"
+	"image"
+	"image/color"
+	"image/draw"
+	"image/png"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -31,6 +38,13 @@ const (
 	storedChanges   = "testdata/pull-request.json.gz"
 	changesVariable = "NACOS_TCK_CHANGES"
 )
+
+// windowSizes has the pictures that need another size than an ordinary screen.
+var windowSizes = map[string]string{
+	"changes": "1000,460",  // the README also needs room for its commands
+	"bench":   "1200,1085", // down to the end of the first row of charts
+	"chaos":   "1200,1080", // down to the time axis
+}
 
 // TestScreenshots renews the pictures of the guides from runs on reference servers, and from a stored report. Each is a subtest, for -run.
 func TestScreenshots(t *testing.T) {
@@ -63,8 +77,8 @@ func TestScreenshots(t *testing.T) {
 	size := int64(0)
 	images, err := os.ReadDir(imageFolder)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	for _, image := range images {
-		info, err := image.Info()
+	for _, entry := range images {
+		info, err := entry.Info()
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())
 		size += info.Size()
 	}
@@ -125,19 +139,15 @@ func photographReport(t *testing.T, folder, name string) {
 	photograph(t, "file://"+page, name)
 }
 
-// photograph saves the first screen of a page.
+// photograph saves the top of a page.
 func photograph(t *testing.T, address, name string) {
 	t.Helper()
 	g := NewWithT(t)
-	image, err := filepath.Abs(filepath.Join(imageFolder, name+".png"))
+	file, err := filepath.Abs(filepath.Join(imageFolder, name+".png"))
 	g.Expect(err).NotTo(HaveOccurred())
 
-	size := "1200,760"
-	if name == "changes" { // the first screen of the README also needs room for its commands
-		size = "1000,460"
-	}
-
-	args := []string{"--headless", "--hide-scrollbars", "--window-size=" + size, "--user-data-dir=" + t.TempDir(), "--screenshot=" + image}
+	size := cmp.Or(windowSizes[name], "1200,760")
+	args := []string{"--headless", "--hide-scrollbars", "--window-size=" + size, "--user-data-dir=" + t.TempDir(), "--screenshot=" + file}
 	if os.Geteuid() == 0 { // Chromium refuses to run its sandbox as root
 		args = append(args, "--no-sandbox")
 	}
@@ -146,4 +156,29 @@ func photograph(t *testing.T, address, name string) {
 	browser := testenv.Program(t, "chromium", "chromium-browser", "google-chrome", "chrome")
 	output, err := exec.CommandContext(ctx, browser, append(args, address)...).CombinedOutput()
 	g.Expect(err).NotTo(HaveOccurred(), "%s", output)
+
+	reduceColours(g, file)
+}
+
+// reduceColours saves a picture with only its 256 most frequent colours. A page has few others, and the file becomes much smaller.
+func reduceColours(g Gomega, file string) {
+	content, err := os.ReadFile(file)
+	g.Expect(err).NotTo(HaveOccurred())
+	full, err := png.Decode(bytes.NewReader(content))
+	g.Expect(err).NotTo(HaveOccurred())
+
+	pixels := map[color.Color]int{}
+	for y := range full.Bounds().Dy() {
+		for x := range full.Bounds().Dx() {
+			pixels[full.At(x, y)]++
+		}
+	}
+	colours := slices.SortedFunc(maps.Keys(pixels), func(a, b color.Color) int { return pixels[b] - pixels[a] })
+
+	reduced := image.NewPaletted(full.Bounds(), colours[:min(256, len(colours))])
+	draw.Draw(reduced, reduced.Bounds(), full, image.Point{}, draw.Src)
+
+	var encoded bytes.Buffer
+	g.Expect(png.Encode(&encoded, reduced)).To(Succeed())
+	g.Expect(os.WriteFile(file, encoded.Bytes(), 0o644)).To(Succeed())
 }
