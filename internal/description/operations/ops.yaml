@@ -111,8 +111,8 @@ operations:
     inCluster:
       fields: {debug: "false"}
       writes:
-        - entry=pushVersion value=python:9.0.{number} shown=pushPythonVersion restored=python:{previous}
-        - entry=pushVersion value=python:9.1.{number} shown=pushPythonVersion restored=python:{previous}
+        - entry=pushVersion value=python:9.0.{number} shown=pushPythonVersion|pushVersionOfPython restored=python:{previous}
+        - entry=pushVersion value=python:9.1.{number} shown=pushPythonVersion|pushVersionOfPython restored=python:{previous}
     cases:
       check: {with: entry=check shown=healthCheckEnabled}
       healthCheckEnabled: {with: entry=healthCheckEnabled}

@@ -131,6 +131,10 @@ func TestEveryDescribedWriteShowsAndIsMissed(t *testing.T) {
 			recording := record(t, allWrites, inprocess.Options{Nodes: 3, Line: line})
 			g.Expect(describe(recording.Evaluate(withoutFaults).Findings)).To(BeEmpty())
 
+			var coverage Coverage
+			coverage.Add(recording)
+			g.Expect(coverage.covered).To(HaveKey("set-switch"), "the names of switches differ between the lines")
+
 			missed := 0
 			for _, it := range recording.items {
 				if missLastWrite(it) {

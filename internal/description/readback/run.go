@@ -15,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -134,7 +135,21 @@ func (r *Run) deployment(ctx context.Context) *testcase.Deployment {
 	return d
 }
 
+// awaitMembers waits for a new cluster. Until its nodes know each other, each takes itself for responsible for all services, and
+// acknowledges writes that the responsible node later overwrites. A node that lists no members says nothing about that.
+func (r *Run) awaitMembers(ctx context.Context) {
+	const limit = 10 * time.Second
+
+	lacksMembers := func(n *node) bool {
+		known := len(members.Healthy(ctx, n.HTTPOptions()))
+		return known > 0 && known < len(r.nodes)
+	}
+	poll.Until(ctx, limit, time.Second, func() bool { return !slices.ContainsFunc(r.nodes, lacksMembers) })
+}
+
 func (r *Run) start(ctx context.Context, p *planner, items []*item) {
+	r.awaitMembers(ctx)
+
 	ctx, r.stop = context.WithCancel(ctx)
 	r.alive = ctx
 	r.recordPlan(p)
