@@ -32,3 +32,25 @@ func TestAnAcceptanceCoversNoOtherChange(t *testing.T) {
 		NewWithT(t).Expect(len(Accepting(row.difference, []Acceptance{row.acceptance})) > 0).To(Equal(row.isAccepted), name)
 	}
 }
+
+func TestAnAcceptanceHasItsValueAndItsLimit(t *testing.T) {
+	counted := Difference{Case: "a", Cause: "errors", Value: "status 500", Count: 3}
+	newName := Difference{Case: "a", Value: "absent", RenamedTo: "b"}
+
+	for name, row := range map[string]struct {
+		acceptance Acceptance
+		difference Difference
+		isAccepted bool
+	}{
+		"any value and count":         {Acceptance{Case: "a", Cause: "errors"}, counted, true},
+		"another case":                {Acceptance{Case: "b", Cause: "errors"}, counted, false},
+		"another cause":               {Acceptance{Case: "a", Cause: "losses"}, counted, false},
+		"another value":               {Acceptance{Case: "a", Cause: "errors", Value: "status 503"}, counted, false},
+		"exactly the limit":           {Acceptance{Case: "a", Cause: "errors", Limit: 3}, counted, true},
+		"more than the limit":         {Acceptance{Case: "a", Cause: "errors", Limit: 2}, counted, false},
+		"a new name of release 0.7.0": {Acceptance{Case: "a", Value: "absent"}, newName, true},
+		"another new name":            {Acceptance{Case: "a", Value: "absent; renamed to c"}, newName, false},
+	} {
+		NewWithT(t).Expect(len(Accepting(row.difference, []Acceptance{row.acceptance})) > 0).To(Equal(row.isAccepted), name)
+	}
+}

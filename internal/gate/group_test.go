@@ -56,7 +56,9 @@ func status(request string, before, after int) Difference {
 		200: {Value: "200", Status: 200, Class: AnswerSuccess},
 		400: {Value: "400", Status: 400, Class: AnswerRefusal, Message: "not a draft"},
 		403: {Value: "403", Status: 403, Class: AnswerForbidden},
+		404: {Value: "404", Status: 404, Class: AnswerNotFound},
 		500: {Value: "500", Status: 500, Class: AnswerServerError, Message: "it has failed"},
+		501: {Value: "501", Status: 501, Class: AnswerNoRoute},
 	}
 
 	d := changed(request, request, "", "1", "2")
