@@ -2,6 +2,9 @@ package baseline
 
 import (
 	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -71,5 +74,47 @@ func TestWhichAnswersAreServerErrors(t *testing.T) {
 		if kind := ServerError(api.Answer{Status: test.status, Body: test.body}); kind != test.kind {
 			t.Errorf("expected %+v, found %q", test, kind)
 		}
+	}
+}
+
+func TestWhatAnAttemptSaysAboutErrors(t *testing.T) {
+	for name, row := range map[string]struct {
+		attempt                         Attempt
+		hasError, hasStatus, isComplete bool
+	}{
+		"a refusal":          {attemptOfAnswers(refusal, success), false, false, true},
+		"an error of a read": {attemptOfAnswers(success, serverError), true, true, true},
+		"no answer":          {attemptOfAnswers(success, unanswered), true, false, false},
+		"a refused set-up":   {Attempt{IsBlocked: true, Answer: refusal}, false, false, false},
+	} {
+		g := NewWithT(t)
+
+		g.Expect(row.attempt.HasError()).To(Equal(row.hasError), name)
+		g.Expect(row.attempt.Shows("get.v1", "status 500")).To(Equal(row.hasStatus), name)
+		g.Expect(row.attempt.Shows("put.v1", "status 500")).To(BeFalse(), name)
+		g.Expect(row.attempt.IsComplete()).To(Equal(row.isComplete), name)
+	}
+}
+
+func TestAnErrorCanBeATimeoutAfterThreeSeconds(t *testing.T) {
+	g := NewWithT(t)
+
+	g.Expect(MayBeTimeout(3*time.Second+1, "")).To(BeTrue())
+	g.Expect(MayBeTimeout(3*time.Second, "")).To(BeFalse())
+}
+
+func TestWhichErrorsAreLossesOrOpenAccess(t *testing.T) {
+	for kind, expected := range map[string][2]bool{LostWrite: {true, false}, WrongData: {true, false}, OpenAccess: {false, true}, NoAnswer: {}} {
+		d := differenceOf([]Error{{Kind: kind}})
+		NewWithT(t).Expect([2]bool{d.IsLoss, d.IsOpenAccess}).To(Equal(expected), kind)
+	}
+}
+
+func TestOnlyAnIntermittentErrorOfTheRouteIsDueToChance(t *testing.T) {
+	f := New()
+	f.Errors = []Error{{Route: "sometimes", IsIntermittent: true}, {Route: "always"}}
+
+	for route, expected := range map[string]bool{"sometimes": true, "always": false, "never": false} {
+		NewWithT(t).Expect(f.HasByChance(Error{Route: route})).To(Equal(expected), route)
 	}
 }

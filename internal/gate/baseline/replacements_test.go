@@ -6,6 +6,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
 )
 
@@ -42,4 +43,15 @@ func TestOnlyTheFormOfAnAnswerCanBeAcceptedEverywhere(t *testing.T) {
 
 func TestAListThatBecameNullWasNotAbsent(t *testing.T) {
 	NewWithT(t).Expect(changesOfBody(`{"list":[]}`, `{"list":null}`)[0].Detail()).To(Equal("list was a list, and is null"))
+}
+
+func TestNoStatusEntryOrListCanBeAcceptedEverywhere(t *testing.T) {
+	for name, c := range map[string]Change{
+		"a status":              {Kind: OfStatus, Old: "400", New: "409"},
+		"entries":               {Kind: OfEntries, Path: "list[a]", Old: "1", New: "2"},
+		"an order":              {Kind: OfOrder, Path: "list", Old: "a, b", New: "b, a"},
+		"a list that is a text": {Kind: OfValue, Path: "list", Old: gate.AnyList, New: `"a"`},
+	} {
+		NewWithT(t).Expect(Replacements([]Change{c})).To(BeEmpty(), name)
+	}
 }
