@@ -166,6 +166,12 @@ var conditions = map[string]struct {
 			snapshotAt(1, 10, "group"), snapshotAt(2, 11, "group"), snapshotAt(2, 10), answer("/instance/list"), answer("/ns/service key"),
 		},
 	},
+	RemovalNotLoaded: {
+		holds: isRemovalNotLoaded,
+		given: []edit{symptom(history.NotRemoved), snapshotAt(0, 15, "group")},
+		still: []edit{writeAt(20), both(faultAt(20), snapshotAt(0, 25, "group"))},
+		not:   []edit{writeAt(21), both(faultAt(21), snapshotAt(0, 25, "group")), snapshotAt(0, 10, "group"), symptom(history.Stale), secondLacksIt},
+	},
 	"a forgotten service": {
 		holds: isHiddenAfterErase, given: []edit{fault(cluster.Erase), writeAt(11)},
 		still: []edit{readAt(10), both(showsOtherItem, readAt(19))},

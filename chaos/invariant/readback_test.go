@@ -1,0 +1,244 @@
+package invariant
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/description"
+	"github.com/nacos-tck/nacos-tck/internal/description/readback"
+	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// logOffset is the time of the log at which the history begins. Findings have the times of the log.
+const logOffset = 1000 * time.Second
+
+// findingEdit changes one detail of a finding, or of its history. Times are seconds of the history.
+type findingEdit func(*examination, *readback.Finding)
+
+// findingWith returns a finding in the small example: node 0 takes a write at 5 s, node 2 is killed from 10 s to 20 s, and differs from 30 s.
+func findingWith(edits ...findingEdit) (examination, readback.Finding) {
+	e, _ := exampleWith()
+	e.Offset = logOffset
+	f := readback.Finding{Code: readback.Differs, Node: 2, Suspects: []int{2}, From: logOffset + 30*time.Second, WrittenAt: logOffset + 5*time.Second}
+
+	for _, each := range edits {
+		each(&e, &f)
+	}
+	return e, f
+}
+
+func inHistory(edits ...edit) findingEdit {
+	return func(e *examination, _ *readback.Finding) {
+		*e, _ = exampleWith(edits...)
+		e.Offset = logOffset
+	}
+}
+
+func inFinding(change func(*readback.Finding)) findingEdit {
+	return func(_ *examination, f *readback.Finding) { change(f) }
+}
+
+func byRead(operation string) findingEdit {
+	return inFinding(func(f *readback.Finding) { f.Read = operation + ".v1" })
+}
+
+func afterWrites(operations ...string) findingEdit {
+	return inFinding(func(f *readback.Finding) {
+		f.Item.Writes = operations
+		f.Write = operations[len(operations)-1] + ".v1"
+	})
+}
+
+func differingIn(paths ...string) findingEdit {
+	return inFinding(func(f *readback.Finding) {
+		f.Differences = nil
+		for _, path := range paths {
+			f.Differences = append(f.Differences, compare.Difference{Kind: compare.OtherValue, Path: path})
+		}
+	})
+}
+
+func writtenAt(second time.Duration) findingEdit {
+	return inFinding(func(f *readback.Finding) { f.WrittenAt = logOffset + second*time.Second })
+}
+
+func wrongFrom(second time.Duration) findingEdit {
+	return inFinding(func(f *readback.Finding) { f.From = logOffset + second*time.Second })
+}
+
+func withCode(code string) findingEdit { return inFinding(func(f *readback.Finding) { f.Code = code }) }
+
+func ofItem(it readback.Item) findingEdit {
+	return inFinding(func(f *readback.Finding) {
+		it.Writes = f.Item.Writes
+		f.Item = it
+	})
+}
+
+func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
+	type edits = []findingEdit
+
+	ownSnapshot := inHistory(snapshotAt(2, 10, "group"))
+	missedSnapshot := inHistory(snapshotAt(0, 15, "group"))
+	noSnapshot := inHistory()
+	persistent := ofItem(readback.Item{IsPersistent: true})
+	anyItem := ofItem(readback.Item{})
+
+	for code, c := range map[string]struct{ given, still, not edits }{
+		SwitchesNotLoaded: {
+			given: edits{ownSnapshot, byRead("get-switches")},
+			still: edits{missedSnapshot, wrongFrom(10), writtenAt(50)},
+			not:   edits{noSnapshot, byRead("get-service"), wrongFrom(9), writtenAt(51), inFinding(func(f *readback.Finding) { f.Suspects = []int{1} })},
+		},
+		ExpiredEarly: {
+			given: edits{ownSnapshot, withCode(readback.NotKept), inFinding(func(f *readback.Finding) { f.MayExpire = true })},
+			not:   edits{missedSnapshot, withCode(readback.Differs), inFinding(func(f *readback.Finding) { f.MayExpire = false })},
+		},
+		BatchNotCopied: {given: edits{afterWrites("register", "register-batch")}, not: edits{afterWrites("register"), afterWrites("register-batch")}},
+		ClusterMetadataNotCopied: {
+			given: edits{byRead("get-service"), afterWrites("update-cluster"), differingIn("clusters[a].metadata")},
+			not: edits{
+				byRead("list-instances"), afterWrites("update-service"), differingIn(), differingIn("metadata"), differingIn("service.metadata"),
+				differingIn("clusters[a].metadata", "clusters[a].name"), inFinding(func(f *readback.Finding) { f.Differences[0].Kind = compare.OtherEntries }),
+			},
+		},
+		QuotaNotCopied: {given: edits{byRead("get-capacity")}, still: edits{byRead("get-group-capacity")}, not: edits{byRead("get-config")}},
+		TypeNotCached: {
+			given: edits{byRead("get-config"), afterWrites("clone-config"), differingIn("contentType")},
+			not:   edits{byRead("search-configs"), afterWrites("publish"), differingIn("content")},
+		},
+		RemovalNotLoaded: {
+			given: edits{missedSnapshot, afterWrites("deregister"), persistent},
+			not:   edits{ownSnapshot, afterWrites("register"), anyItem, withCode(readback.NotKept)},
+		},
+		HiddenAfterSnapshot: {
+			given: edits{ownSnapshot, afterWrites("update"), differingIn("weight")},
+			still: edits{missedSnapshot, writtenAt(20)},
+			not:   edits{noSnapshot, afterWrites("register"), differingIn("port"), writtenAt(21)},
+		},
+		UnhealthyAfterStart: {
+			given: edits{afterWrites("set-health"), differingIn("healthy")},
+			still: edits{inHistory(faultOn(1))},
+			not:   edits{afterWrites("register"), differingIn("weight"), inHistory(fault(cluster.Pause))},
+		},
+		BecameEphemeral: {
+			given: edits{persistent, differingIn("ephemeral")},
+			not:   edits{anyItem, differingIn("weight"), inHistory(faultOn(1)), inHistory(fault(cluster.Pause))},
+		},
+		HiddenAfterErase: {
+			given: edits{inHistory(fault(cluster.Erase)), ofItem(readback.Item{Area: description.NamingArea})},
+			not: edits{
+				inHistory(), inHistory(fault(cluster.Erase), faultOn(1)), anyItem, ofItem(readback.Item{Area: description.NamingArea, IsEphemeral: true}),
+			},
+		},
+		NotNotified: {
+			given: edits{inHistory(faultOn(0), slowInjection), byRead("get-config")},
+			still: edits{writtenAt(11), inHistory(faultOn(0), faultAt(125))},
+			not: edits{
+				writtenAt(12), inHistory(faultOn(0), faultAt(126)), inHistory(), byRead("search-configs"), withCode(readback.NotKept),
+				inFinding(func(f *readback.Finding) { f.Node = f.Writer }),
+			},
+		},
+		HiddenAfterStart: {
+			given: edits{
+				inHistory(faultOn(0, 1, 2)), byRead("get-config"), withCode(readback.NotKept),
+				inFinding(func(f *readback.Finding) { f.IsRefused = true }), inFinding(func(f *readback.Finding) { f.IsOnlyNode = true }),
+			},
+			not: edits{
+				inHistory(faultOn(1, 2)), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)), byRead("search-configs"),
+				inFinding(func(f *readback.Finding) { f.IsRefused = false }), inFinding(func(f *readback.Finding) { f.IsOnlyNode = false }),
+			},
+		},
+	} {
+		g := NewWithT(t)
+		causeWith := func(further ...findingEdit) string {
+			e, f := findingWith(slices.Concat(c.given, further)...)
+			return e.causeOfFinding(f)
+		}
+
+		g.Expect(causeWith()).To(Equal(code))
+		for i, each := range c.still {
+			g.Expect(causeWith(each)).To(Equal(code), "after edit %d of still", i+1)
+		}
+		for i, each := range c.not {
+			g.Expect(causeWith(each)).To(BeEmpty(), "%s after edit %d of not", code, i+1)
+		}
+	}
+}
+
+func TestTheReadBackGetsTheFaultsInTheTimesOfTheLog(t *testing.T) {
+	g := NewWithT(t)
+	at := func(second time.Duration) time.Duration { return logOffset + second*time.Second }
+
+	e, _ := findingWith(inHistory(func(x *example) { x.fault.End += time.Second }))
+	g.Expect(e.conditions().Restarts).To(Equal([]readback.Restart{{Nodes: []int{2}, Down: at(10), Started: at(20), Ready: at(21)}}))
+
+	for _, row := range []struct {
+		kind          cluster.Kind
+		second        time.Duration
+		isUndisturbed bool
+	}{
+		{cluster.Kill, 9, true}, {cluster.Kill, 10, false}, {cluster.Kill, 50, false}, {cluster.Kill, 51, true},
+		{cluster.Partition, 60, false}, {cluster.Partition, 61, true}, {cluster.Reset, 15, true},
+	} {
+		e, _ := findingWith(inHistory(fault(row.kind)))
+		g.Expect(e.conditions().IsUndisturbed(at(row.second), at(row.second))).To(Equal(row.isUndisturbed), "%+v", row)
+	}
+}
+
+func TestAReadBackWithoutFindingsPassesOnlyIfItHasComparedSomething(t *testing.T) {
+	g := NewWithT(t)
+	e, _ := findingWith()
+	g.Expect(e.checkReadBack()).To(HaveField("Verdict", reports.Inapplicable))
+
+	e.ReadBack = &readback.Recording{}
+	g.Expect(e.checkReadBack()).To(And(HaveField("Verdict", reports.Inconclusive), HaveField("Reason", ContainSubstring("could be compared"))))
+
+	e.Faults = append(e.Faults, history.Fault{Fault: e.Faults[0].Fault, Err: "no such process"})
+	g.Expect(e.checkReadBack()).To(And(HaveField("Verdict", reports.Inconclusive), HaveField("Reason", HaveSuffix("did not work: no such process"))))
+}
+
+func TestAKnownOrUnprovenFindingHidesNoOther(t *testing.T) {
+	g := NewWithT(t)
+	e, unknown := findingWith(byRead("get-service"), afterWrites("update-service"))
+	_, known := findingWith(byRead("get-capacity"), ofItem(readback.Item{Number: 1}))
+	_, unproven := findingWith(withCode(readback.NotKept), ofItem(readback.Item{Number: 2}))
+
+	e.Lateness.Windows = []history.LatenessWindow{{To: time.Second, Share: 1}}
+	unproven.Evidence = []*reports.Event{{Sent: logOffset, Received: logOffset}}
+
+	result := e.describeFindings([]readback.Finding{unproven, known, unknown, unknown})
+	g.Expect(result).To(And(HaveField("Verdict", reports.Fail), HaveField("Code", readback.Differs)))
+	g.Expect(result.Symptoms).To(HaveExactElements(HaveField("Cause", ""), HaveField("Cause", QuotaNotCopied)))
+	g.Expect(strings.Split(result.Reason, "\n")).To(HaveExactElements(
+		ContainSubstring("from 30 s (after the kill"), ContainSubstring("get-capacity"), ContainSubstring("had been right")))
+
+	g.Expect(e.describeFindings([]readback.Finding{unproven, known}).Code).To(Equal(QuotaNotCopied))
+	g.Expect(e.describeFindings([]readback.Finding{unproven}).Verdict).To(Equal(reports.Inconclusive))
+}
+
+func TestAReasonHasOneLineForEachKindOfFindingAndAtMostSix(t *testing.T) {
+	// Each letter is the last write of an item.
+	for writes, expected := range map[string]struct{ lines, further int }{"aab": {2, 1}, "abcdefgh": {6, 2}} {
+		var findings []readback.Finding
+		for i, write := range strings.Split(writes, "") {
+			_, f := findingWith(afterWrites(write), ofItem(readback.Item{Number: i}))
+			findings = append(findings, f)
+		}
+
+		g := NewWithT(t)
+		e, _ := findingWith()
+		lines := strings.Split(e.describeFindings(findings).Reason, "\n")
+
+		g.Expect(lines).To(HaveLen(expected.lines+1), writes)
+		g.Expect(lines[expected.lines]).To(Equal(fmt.Sprint("Further items that are affected: ", expected.further)))
+	}
+}
