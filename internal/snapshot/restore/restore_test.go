@@ -165,6 +165,13 @@ var decisions = map[string]decision{
 		copied: uncheckedDB, server: uncheckedDB, options: Options{HealthyInstances: Delete},
 		plan: "delete persistent instance", undo: "create persistent instance | create cluster setting",
 	},
+	"a removed field": {
+		copied: config("x, desc: d"), wanted: config("x"), server: config("x, desc: d"), plan: "update configuration a: replace desc", undo: "update configuration a",
+	},
+	"a reset health check": {
+		copied: uncheckedDB, wanted: plainDB, server: uncheckedDB, plan: "delete cluster setting", undo: "create cluster setting",
+	},
+	"a default health check": {wanted: uncheckedDB, server: plainDB, plan: "create cluster setting", undo: "update cluster setting"},
 	"fields that Nacos 3 hides": {
 		copied: bob + "configs: [{dataId: a, content: x}, {dataId: b, content: x}]", line: "3.2",
 		server: bob + "configs: [{dataId: a, content: x}, {dataId: b, content: x}]",
