@@ -106,3 +106,32 @@ func TestProbesOfAPod(t *testing.T) {
 		expectPlan(t, withFiles(t, "a.yaml", fmt.Sprintf(pod, rest)), "2.4.3", "2.5.1", problems)
 	}
 }
+
+func TestTheEvidenceOfAFailingHealthCheck(t *testing.T) {
+	const liveness = "curl -f http://localhost:8848/nacos/v1/console/health/liveness"
+
+	for _, c := range []struct{ to, command, variable, evidence string }{
+		{"3.2.2", "wget -q http://localhost:8080/", "", "runs wget, which the Dockerfile of 3.2.2 does not install"},
+		{"3.2.2", "wget -q http://localhost:81/", "", "asks :81/; 3.2.2 answers :8848/nacos/v3/admin/core/state/readiness"},
+		{"2.5.1", "curl -fk https://localhost:8848/nacos/", "", "uses HTTPS"},
+		{"2.5.1", liveness, "SERVER_SSL_KEYSTORE=a", "asks :8848"},
+		{"2.5.1", liveness + " | grep UP", "", "passes the answer to another program"},
+		{"3.0.3", liveness + " | grep UP", "", "asks :8848"},
+	} {
+		d := withFiles(t, "compose.yaml", definition(c.variable, "")+"    healthcheck: {test: '"+c.command+"'}")
+
+		causes := failingProbes(d.firstSteps(mustParse(t, c.to), mustParse(t, c.to))[0], nil)
+
+		NewWithT(t).Expect(causes).To(HaveLen(1))
+		NewWithT(t).Expect(causes[0].evidence).To(ContainSubstring(c.evidence))
+	}
+}
+
+func TestWhatTheActuatorExposes(t *testing.T) {
+	d := withHome(t, "management.endpoints.web.exposure.include=prometheus")
+	u := d.firstSteps(mustParse(t, "2.4.3"), mustParse(t, "2.5.1"))[0]
+
+	for endpoint, expected := range map[string]truth{"": yes, "prometheus": yes, "prometheus/a": maybe, "health": no, "metrics": maybe} {
+		NewWithT(t).Expect(u.exposes(endpoint)).To(Equal(expected), endpoint)
+	}
+}

@@ -119,3 +119,20 @@ func TestADumpWithDifferentDatabasesOfNacosIsRefused(t *testing.T) {
 	g.Expect(readWith("config_info (a int)")).To(Succeed())
 	g.Expect(readWith("orders (b int)")).To(Succeed())
 }
+
+func TestAColumnOrAKeyIsDropped(t *testing.T) {
+	for _, c := range []struct {
+		name  string
+		isKey bool
+		left  string
+	}{
+		{"a", false, "(b int, key a (b), key c (a))"},
+		{"a", true, "(a int, b int, key c (a))"},
+	} {
+		table := parseTable("(a int, b int, key a (b), key c (a))")
+
+		table.drop(c.name, c.isKey)
+
+		NewWithT(t).Expect(table.String()).To(Equal(c.left))
+	}
+}
