@@ -70,6 +70,15 @@ func writtenAt(second time.Duration) findingEdit {
 	return inFinding(func(f *readback.Finding) { f.WrittenAt = logOffset + second*time.Second })
 }
 
+// inNewCluster lets a cluster that has just started take the write, and restarts only one of its nodes.
+func inNewCluster(second time.Duration) findingEdit {
+	return func(e *examination, f *readback.Finding) {
+		inHistory()(e, f)
+		writtenAt(second)(e, f)
+		e.IsNewCluster = true
+	}
+}
+
 func wrongFrom(second time.Duration) findingEdit {
 	return inFinding(func(f *readback.Finding) { f.From = logOffset + second*time.Second })
 }
@@ -90,6 +99,7 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 	missedSnapshot := inHistory(snapshotAt(0, 15, "group"))
 	noSnapshot := inHistory()
 	persistent := ofItem(readback.Item{IsPersistent: true})
+	ephemeral := ofItem(readback.Item{IsEphemeral: true})
 	anyItem := ofItem(readback.Item{})
 
 	for code, c := range map[string]struct{ given, still, not edits }{
@@ -114,6 +124,26 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		TypeNotCached: {
 			given: edits{byRead("get-config"), afterWrites("clone-config"), differingIn("contentType")},
 			not:   edits{byRead("search-configs"), afterWrites("publish"), differingIn("content")},
+		},
+		TagReturns: {
+			given: edits{byRead("get-tagged"), afterWrites("publish-tagged", "delete-config")},
+			still: edits{afterWrites("publish-tagged", "delete-config-by-id")},
+			not:   edits{byRead("get-config"), afterWrites("publish-tagged"), afterWrites("publish", "delete-config")},
+		},
+		LostInReplay: {
+			given: edits{afterWrites("delete-service", "register"), persistent},
+			still: edits{func(_ *examination, f *readback.Finding) { f.Item.Writes, f.MayBeCreatedAgain = []string{"register"}, true }},
+			not: edits{
+				anyItem, afterWrites("register"), afterWrites("delete-service", "create-service"), inHistory(faultOn(1)), inHistory(fault(cluster.Pause)),
+			},
+		},
+		UndoneByLoad: {
+			given: edits{inHistory(faultOn(0, 1, 2)), afterWrites("deregister"), ephemeral, withCode(readback.NotShown), writtenAt(55)},
+			still: edits{writtenAt(10), inNewCluster(35)},
+			not: edits{
+				writtenAt(9), writtenAt(56), inNewCluster(36), inHistory(faultOn(0, 1)), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)),
+				anyItem, afterWrites("update"), withCode(readback.Differs),
+			},
 		},
 		RemovalNotLoaded: {
 			given: edits{missedSnapshot, afterWrites("deregister"), persistent},
