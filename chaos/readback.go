@@ -46,7 +46,7 @@ func (r *runner) readBack() *workload.ReadBack {
 	limits := invariant.LimitsOf(r.line())
 	return &workload.ReadBack{
 		MayDamage: isStarted || getsFaults, MovesNodes: scenario.Has(r.scenario.Steps, cluster.NewAddress),
-		Replication: limits.Replication, Recovery: limits.Recovery,
+		Replication: limits.Replication, Recovery: limits.Recovery, Snapshot: firstSnapshot(r.scenario.Steps),
 	}
 }
 

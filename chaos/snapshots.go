@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/timeline"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/description/readback"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -31,6 +32,19 @@ func (r *runner) prepareSnapshots(ctx context.Context) (finish func()) {
 		recordLoads()
 		r.workload.RefreshHiddenUpdate(ctx)
 	}
+}
+
+// firstSnapshot returns the snapshot of the first step, or nil.
+func firstSnapshot(steps []scenario.Step) *readback.Snapshot {
+	switch {
+	case len(steps) == 0:
+		return nil
+	case steps[0].Fault == cluster.RaftSnapshot:
+		return &readback.Snapshot{Phase: readback.Before}
+	case scenario.Has(steps[0].During, cluster.RaftSnapshot):
+		return &readback.Snapshot{Phase: readback.During, After: steps[0].For.Value()}
+	}
+	return nil
 }
 
 // observeLoads returns the function that records which snapshots the nodes have loaded since.
@@ -116,6 +130,19 @@ func (r *runner) obstacleToSnapshots() string {
 		return "the default scenarios ask Nacos 1.x for none"
 	}
 	return ""
+}
+
+// extras returns the further workloads of the scenario. Its snapshot is left out on the same clusters as a step with a snapshot.
+func (r *runner) extras() []workload.Extra {
+	extras := r.scenario.Workload
+	if !slices.Contains(extras, workload.RaftSnapshot) || r.mayDamageCluster() {
+		return extras
+	}
+
+	for node := range r.size() {
+		r.rec.Fact(history.EventSnapshot, history.Snapshot{Node: node, Problem: r.obstacleToSnapshots()})
+	}
+	return slices.DeleteFunc(slices.Clone(extras), func(e workload.Extra) bool { return e == workload.RaftSnapshot })
 }
 
 // withoutFault returns the nodes that have no active fault of the chosen kinds.

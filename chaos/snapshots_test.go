@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
@@ -123,23 +124,32 @@ func TestASnapshotThatWasNotSeenIsNotReported(t *testing.T) {
 	for name, c := range map[string]struct {
 		answer       *refserver.Failure
 		isUnobserved bool
+		isUnproven   bool
 		says         string
 	}{
-		"no API":      {answer: &refserver.Failure{Status: http.StatusNotFound, Message: "no route"}, says: "a snapshot was left out"},
-		"no effect":   {answer: &refserver.Failure{Status: http.StatusOK, Message: `{"code":200}`}, says: "no start from a snapshot was seen"},
+		"no API": {answer: &refserver.Failure{Status: http.StatusNotFound, Message: "no route"}, says: "a snapshot was left out"},
+		"an error": {
+			answer: &refserver.Failure{Status: http.StatusInternalServerError, Message: "disk"}, isUnproven: true, says: "a snapshot was left out",
+		},
+		"no effect": {
+			answer: &refserver.Failure{Status: http.StatusOK, Message: `{"code":200}`}, isUnproven: true, says: "no start from a snapshot was seen",
+		},
 		"not visible": {isUnobserved: true, says: "this target does not show a start from a snapshot"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			g := NewWithT(t)
 
-			run := simulate(t, filteringSnapshots(new(atomic.Int32), c.answer), shipped(t, "restart"), func(o *chaos.Options) {
+			run := simulate(t, filteringSnapshots(new(atomic.Int32), c.answer), shipped(t, "restart"), withReadBack, func(o *chaos.Options) {
 				if c.isUnobserved {
 					o.Cluster = unobserved{o.Cluster}
 				}
 			})
 
-			g.Expect(run.Exit).To(Equal(reports.ExitExpected), "%s", console(run))
+			if c.isUnproven {
+				expectVerdict(t, run, invariant.ReadBack, reports.Inconclusive, reports.NotExercised)
+			}
+			g.Expect(run.Exit == reports.ExitExpected).To(Equal(!c.isUnproven), "%s", console(run))
 			g.Expect(detailsOfTopic(run, snapshotsSeen)).To(BeEmpty())
 			g.Expect(console(run)).To(ContainSubstring("Recovery from a Raft snapshot was left out or not seen"))
 			g.Expect(detailsOfTopic(run, snapshotsNotSeen)).To(ConsistOf(ContainSubstring(c.says)))
@@ -159,7 +169,9 @@ func TestAClusterThatMayNotBeDamagedGetsNoSnapshotStep(t *testing.T) {
 
 	var requests atomic.Int32
 	var beforeCleanUp int32
-	s := scenario.Scenario{Name: "mine", Steps: []scenario.Step{{Fault: cluster.RaftSnapshot, Nodes: "all"}}}
+	s := scenario.Scenario{
+		Name: "mine", Workload: []workload.Extra{workload.RaftSnapshot}, Steps: []scenario.Step{{Fault: cluster.RaftSnapshot, Nodes: "all"}},
+	}
 	run := simulate(t, filteringSnapshots(&requests, nil), s, func(o *chaos.Options) {
 		o.Cluster = withoutFaults{o.Cluster}
 		o.Cluster.Nodes()[0].Undo = undo.NewLog("snapshots")

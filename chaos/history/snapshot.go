@@ -21,6 +21,8 @@ type Snapshot struct {
 	Groups []string `json:"groups,omitempty"`
 	// Problem says why some or all groups have no snapshot.
 	Problem string `json:"problem,omitempty"`
+	// HasFailed is true if the node has the API, and has answered a permitted request with an error.
+	HasFailed bool `json:"failed,omitempty"`
 
 	Start time.Duration `json:"-"`
 	End   time.Duration `json:"-"`

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/internal/description/readback"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -28,6 +29,8 @@ type examination struct {
 	*history.History
 	Limits
 	kinds []history.Kind
+	// findings are those of the read-back, while that invariant is checked.
+	findings []readback.Finding
 }
 
 func (e examination) concerns(o history.Entry) bool { return slices.Contains(e.kinds, o.Kind) }
@@ -42,7 +45,7 @@ func (i Invariant) Check(h *history.History, l Limits) Result {
 }
 
 func (i Invariant) checkRecorded(h *history.History, l Limits) Result {
-	e := examination{h, l, i.Kinds}
+	e := examination{History: h, Limits: l, kinds: i.Kinds}
 	if h.NotPrepared != "" {
 		reason := h.NotPrepared + "; this proves nothing, because " + Overload(h)
 		return Result{Verdict: reports.Inconclusive, Code: busy, Reason: reason, Obstacle: reports.ObstacleOverload}

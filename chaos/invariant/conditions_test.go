@@ -50,7 +50,7 @@ func exampleWith(edits ...edit) (examination, history.Anomaly) {
 		Faults: []history.Fault{x.fault}, Anomalies: []history.Anomaly{x.anomaly}, Snapshots: x.snapshots,
 	}
 
-	return examination{h, LimitsOf("2.5"), []history.Kind{history.HTTPInstances}}, x.anomaly
+	return examination{History: h, Limits: LimitsOf("2.5"), kinds: []history.Kind{history.HTTPInstances}}, x.anomaly
 }
 
 func both(edits ...edit) edit {

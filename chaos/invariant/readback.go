@@ -21,21 +21,63 @@ func (e examination) checkReadBack() Result {
 		return Result{Verdict: reports.Inapplicable, Code: noData, Reason: "the scenario has no described writes and reads"}
 	}
 
-	result := e.ReadBack.Evaluate(e.conditions())
-	if len(result.Findings) > 0 {
+	return e.judgeReadBack(e.ReadBack.Evaluate(e.conditions()))
+}
+
+// judgeReadBack gives a finding with a known cause the last place. Such a finding is usually excused, so the check would otherwise
+// pass although something else was not seen.
+func (e examination) judgeReadBack(result readback.Result) Result {
+	e.findings = result.Findings
+	unknown := slices.DeleteFunc(slices.Clone(e.findings), func(f readback.Finding) bool { return e.causeOfFinding(f) != "" })
+	unseen := e.unseenInReadBack(result)
+
+	switch {
+	case slices.ContainsFunc(unknown, e.isProven):
+		return e.describeFindings(result.Findings)
+	case len(unknown) > 0:
+		return e.describeFindings(unknown)
+	case unseen != nil:
+		return *unseen
+	case len(result.Findings) > 0:
 		return e.describeFindings(result.Findings)
 	}
+	return Result{Verdict: reports.Pass}
+}
 
-	if withoutEffect := e.faultWithoutEffect(); withoutEffect != nil {
-		return *withoutEffect
+// unseenInReadBack returns why the read-back cannot pass even without a finding, or nil.
+func (e examination) unseenInReadBack(result readback.Result) *Result {
+	if withoutEffect := cmp.Or(e.faultWithoutEffect(), e.snapshotWithoutEffect()); withoutEffect != nil {
+		return withoutEffect
 	}
 	if result.Unanswered != nil {
-		return *unreadResult(history.Entry{Operation: &history.Operation{Node: result.UnansweredAt}, Answer: result.Unanswered})
+		return unreadResult(history.Entry{Operation: &history.Operation{Node: result.UnansweredAt}, Answer: result.Unanswered})
 	}
 	if !result.HasComparedWrites {
-		return Result{Verdict: reports.Inconclusive, Code: reports.NotExercised, Reason: "no answers of the nodes could be compared"}
+		return notExercised("no answers of the nodes could be compared")
 	}
-	return Result{Verdict: reports.Pass}
+	return nil
+}
+
+// snapshotWithoutEffect is for a server that has the API for snapshots, and writes none. Snapshots inside a fault do not count: whether
+// a node then catches up by a snapshot depends on the speed of an election.
+func (e examination) snapshotWithoutEffect() *Result {
+	for _, s := range e.Snapshots {
+		isBeforeFaults := !slices.ContainsFunc(e.Faults, func(f history.Fault) bool { return f.Start < s.End })
+		if s.HasFailed && len(s.Groups) == 0 && isBeforeFaults {
+			return notExercised(fmt.Sprintf("%s has written no Raft snapshot: %s", history.NodeName(s.Node), s.Problem))
+		}
+	}
+
+	for _, r := range e.Recoveries() {
+		if r.IsKnown && !r.IsFromLeader && len(r.Loaded) == 0 {
+			return notExercised(history.NodeName(r.Node) + " has acknowledged a Raft snapshot, but has not started from it")
+		}
+	}
+	return nil
+}
+
+func notExercised(reason string) *Result {
+	return &Result{Verdict: reports.Inconclusive, Code: reports.NotExercised, Reason: reason}
 }
 
 // conditions returns the limits in the times of the event log.
@@ -63,9 +105,8 @@ func (e examination) conditions() readback.Conditions {
 func (e examination) describeFindings(findings []readback.Finding) Result {
 	const mostLines = 6
 
-	isProven := func(f readback.Finding) bool { return e.overloadBefore(Result{Evidence: f.Evidence}) == "" }
 	rank := func(f readback.Finding) (rank int) {
-		if !isProven(f) {
+		if !e.isProven(f) {
 			rank += 2
 		}
 		if e.causeOfFinding(f) != "" {
@@ -83,8 +124,8 @@ func (e examination) describeFindings(findings []readback.Finding) Result {
 	result := Result{Verdict: reports.Fail, Code: cmp.Or(e.causeOfFinding(first), first.Code), Evidence: first.Evidence}
 
 	for _, f := range findings {
-		symptom := reports.Symptom{Code: f.Code, Cause: e.causeOfFinding(f), Case: caseOfFinding(f), Property: readback.OperationOf(f.Read)}
-		if isProven(f) && !slices.Contains(result.Symptoms, symptom) {
+		symptom := e.symptomOf(f)
+		if e.isProven(f) && !slices.Contains(result.Symptoms, symptom) {
 			result.Symptoms = append(result.Symptoms, symptom)
 		}
 	}
@@ -109,10 +150,24 @@ func (e examination) describeFindings(findings []readback.Finding) Result {
 	return e.withCircumstances(result)
 }
 
-// caseOfFinding names the kind of data, and not the write, because the seed decides about that.
-func caseOfFinding(f readback.Finding) string {
+func (e examination) isProven(f readback.Finding) bool {
+	return e.overloadBefore(Result{Evidence: f.Evidence}) == ""
+}
+
+// symptomOf returns what an excuse for a finding must name.
+//
+// Many writes have the same read, so a known failure of one write would cover all others if the symptom had only that read. The write
+// is left out if the finding has a known cause, or if the seed has chosen the write: a later run would then show another symptom.
+func (e examination) symptomOf(f readback.Finding) reports.Symptom {
+	s := reports.Symptom{Code: f.Code, Cause: e.causeOfFinding(f), Property: readback.OperationOf(f.Read)}
+
+	s.Case = "durable data of the area " + f.Item.Area
 	if f.Item.IsEphemeral {
-		return "ephemeral data of the area " + f.Item.Area
+		s.Case = "ephemeral data of the area " + f.Item.Area
 	}
-	return "durable data of the area " + f.Item.Area
+
+	if s.Cause == "" && f.IsInDescribedState {
+		s.Property += " after " + readback.OperationOf(f.Write)
+	}
+	return s
 }

@@ -60,16 +60,25 @@ var causesOfFindings = []struct {
 		return isOfType && isServedFromCache(f) && wrote(f, "import-config", "clone-config")
 	}},
 	{TagReturns, func(_ examination, f readback.Finding) bool {
-		return readback.OperationOf(f.Read) == "get-tagged" && wrote(f, "publish-tagged") && wrote(f, "delete-config", "delete-config-by-id")
+		isDeleted := wrote(f, "publish-tagged") && wrote(f, "delete-config", "delete-config-by-id")
+		isOnlyAtSomeNodes := len(f.Differences) == 0 // one of the two answers is "not found"
+		return readback.OperationOf(f.Read) == "get-tagged" && isDeleted && isOnlyAtSomeNodes
 	}},
 	{LostInReplay, func(e examination, f readback.Finding) bool {
 		isCreatedAgain := f.MayBeCreatedAgain || wrote(f, "delete-service")
 		isRegistration := slices.Contains([]string{"register", "register-persistent"}, readback.OperationOf(f.Write))
-		return f.Item.IsPersistent && isCreatedAgain && isRegistration && e.follows(f, restarts)
+		replaysWrite := func(fault history.Fault, node int) bool {
+			return f.WrittenAt-e.Offset <= fault.End && restarts(fault, node)
+		}
+		return f.Item.IsPersistent && isCreatedAgain && isRegistration && differsInPresence(f) && e.follows(f, replaysWrite)
 	}},
 	{UndoneByLoad, func(e examination, f readback.Finding) bool {
-		isOfInstance := f.Item.IsEphemeral && slices.Contains(writesOfClients, readback.OperationOf(f.Write))
-		return f.Code == readback.NotShown && isOfInstance && e.isSoonAfterStartOfAll(f.WrittenAt-e.Offset)
+		// A node loads the data once, and that undoes only the writes of about one second.
+		isAtOtherMoment := func(other readback.Finding) bool {
+			isOfSameStart := other.Writer == f.Writer && (other.WrittenAt-f.WrittenAt).Abs() <= loadTime
+			return isOfSameStart && isLostChangeOfClient(other) && (other.WrittenAt-f.WrittenAt).Abs() > 2*time.Second
+		}
+		return isLostChangeOfClient(f) && e.isSoonAfterStartOfAll(f.WrittenAt-e.Offset) && !slices.ContainsFunc(e.findings, isAtOtherMoment)
 	}},
 	{RemovalNotLoaded, func(e examination, f readback.Finding) bool {
 		isDeletion := slices.Contains([]string{"deregister", "deregister-persistent"}, readback.OperationOf(f.Write))
@@ -124,6 +133,12 @@ func differsOnlyIn(f readback.Finding, properties ...string) bool {
 	return len(f.Differences) > 0 && !slices.ContainsFunc(f.Differences, isOther)
 }
 
+// differsInPresence reports whether one of the two answers lacks the data, or some entries of a list.
+func differsInPresence(f readback.Finding) bool {
+	hasOtherEntries := slices.ContainsFunc(f.Differences, func(d compare.Difference) bool { return d.Kind == compare.OtherEntries })
+	return f.Code != readback.NotShown && (len(f.Differences) == 0 || hasOtherEntries)
+}
+
 func isServedFromCache(f readback.Finding) bool {
 	return slices.Contains([]string{"get-config", "get-tagged", "poll"}, readback.OperationOf(f.Read))
 }
@@ -158,13 +173,17 @@ func (e examination) writerEndsSoon(f readback.Finding) bool {
 	})
 }
 
-// writesOfClients change the data of a client, which Distro copies.
-var writesOfClients = []string{"register", "register-batch", "deregister", "deregister-own"}
+// isLostChangeOfClient reports whether a node has not shown a write to the data that Distro copies.
+func isLostChangeOfClient(f readback.Finding) bool {
+	isOfClient := slices.Contains([]string{"register", "register-batch", "deregister", "deregister-own"}, readback.OperationOf(f.Write))
+	return f.Code == readback.NotShown && f.Item.IsEphemeral && isOfClient
+}
 
-// isSoonAfterStartOfAll reports whether a node may still load the ephemeral data of another node. A node that finds no other node at its
-// start tries again after 30 s, and serves meanwhile. Source: nacos 2.5.1 core/distributed/distro/task/load/DistroLoadDataTask.java
+// loadTime is how long after its start a node may load the ephemeral data of another node. A node that finds no other node tries
+// again after 30 s, and serves meanwhile. Source: nacos 2.5.1 core/distributed/distro/task/load/DistroLoadDataTask.java
+const loadTime = 35 * time.Second
+
 func (e examination) isSoonAfterStartOfAll(at time.Duration) bool {
-	const loadTime = 35 * time.Second
 	if e.IsNewCluster && at <= loadTime {
 		return true
 	}

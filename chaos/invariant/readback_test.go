@@ -79,6 +79,15 @@ func inNewCluster(second time.Duration) findingEdit {
 	}
 }
 
+// withEarlierLoss adds a finding of the same kind, for a write some seconds earlier.
+func withEarlierLoss(seconds time.Duration) findingEdit {
+	return func(e *examination, f *readback.Finding) {
+		earlier := *f
+		earlier.WrittenAt -= seconds * time.Second
+		e.findings = []readback.Finding{earlier, *f}
+	}
+}
+
 func wrongFrom(second time.Duration) findingEdit {
 	return inFinding(func(f *readback.Finding) { f.From = logOffset + second*time.Second })
 }
@@ -128,21 +137,29 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		TagReturns: {
 			given: edits{byRead("get-tagged"), afterWrites("publish-tagged", "delete-config")},
 			still: edits{afterWrites("publish-tagged", "delete-config-by-id")},
-			not:   edits{byRead("get-config"), afterWrites("publish-tagged"), afterWrites("publish", "delete-config")},
+			not:   edits{byRead("get-config"), afterWrites("publish-tagged"), afterWrites("publish", "delete-config"), differingIn("content")},
 		},
 		LostInReplay: {
 			given: edits{afterWrites("delete-service", "register"), persistent},
-			still: edits{func(_ *examination, f *readback.Finding) { f.Item.Writes, f.MayBeCreatedAgain = []string{"register"}, true }},
+			still: edits{
+				writtenAt(20),
+				inFinding(func(f *readback.Finding) { f.Differences = []compare.Difference{{Kind: compare.OtherEntries}} }),
+				inFinding(func(f *readback.Finding) {
+					f.Item.Writes = []string{"register"}
+					f.MayBeCreatedAgain = true
+				}),
+			},
 			not: edits{
 				anyItem, afterWrites("register"), afterWrites("delete-service", "create-service"), inHistory(faultOn(1)), inHistory(fault(cluster.Pause)),
+				differingIn("weight"), withCode(readback.NotShown), writtenAt(21),
 			},
 		},
 		UndoneByLoad: {
 			given: edits{inHistory(faultOn(0, 1, 2)), afterWrites("deregister"), ephemeral, withCode(readback.NotShown), writtenAt(55)},
-			still: edits{writtenAt(10), inNewCluster(35)},
+			still: edits{writtenAt(10), inNewCluster(35), withEarlierLoss(2), withEarlierLoss(36)},
 			not: edits{
 				writtenAt(9), writtenAt(56), inNewCluster(36), inHistory(faultOn(0, 1)), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)),
-				anyItem, afterWrites("update"), withCode(readback.Differs),
+				anyItem, afterWrites("update"), withCode(readback.Differs), withEarlierLoss(3),
 			},
 		},
 		RemovalNotLoaded: {
@@ -251,8 +268,32 @@ func TestAKnownOrUnprovenFindingHidesNoOther(t *testing.T) {
 	g.Expect(strings.Split(result.Reason, "\n")).To(HaveExactElements(
 		ContainSubstring("from 30 s (after the kill"), ContainSubstring("get-capacity"), ContainSubstring("had been right")))
 
-	g.Expect(e.describeFindings([]readback.Finding{unproven, known}).Code).To(Equal(QuotaNotCopied))
-	g.Expect(e.describeFindings([]readback.Finding{unproven}).Verdict).To(Equal(reports.Inconclusive))
+	for _, row := range []struct {
+		findings   []readback.Finding
+		unanswered *reports.Event
+		expected   reports.Verdict
+	}{
+		{[]readback.Finding{known}, nil, reports.Fail},
+		{[]readback.Finding{unproven}, nil, reports.Inconclusive},
+		{[]readback.Finding{unproven, known}, nil, reports.Inconclusive},
+		{[]readback.Finding{known}, &reports.Event{}, reports.Inconclusive},
+		{[]readback.Finding{known, unknown}, &reports.Event{}, reports.Fail},
+	} {
+		result := e.judgeReadBack(readback.Result{Findings: row.findings, Unanswered: row.unanswered, HasComparedWrites: true})
+		g.Expect(result.Verdict).To(Equal(row.expected), result.Reason)
+	}
+}
+
+func TestAKnownFailureOfOneWriteCoversNoOtherWriteWithTheSameRead(t *testing.T) {
+	symptomAfter := func(write string, isInDescribedState bool) reports.Symptom {
+		e, f := findingWith(byRead("get-instance"), afterWrites(write))
+		f.IsInDescribedState = isInDescribedState
+		return e.symptomOf(f)
+	}
+
+	g := NewWithT(t)
+	g.Expect(symptomAfter("update-partly", true).Known()).NotTo(Equal(symptomAfter("update-metadata", true).Known()))
+	g.Expect(symptomAfter("update-partly", false)).To(Equal(symptomAfter("update-metadata", false)), "the seed chooses those writes")
 }
 
 func TestAReasonHasOneLineForEachKindOfFindingAndAtMostSix(t *testing.T) {

@@ -19,6 +19,8 @@ type ReadBack struct {
 	MovesNodes bool
 	// Replication and Recovery are the limits of the invariants.
 	Replication, Recovery time.Duration
+	// Snapshot is nil unless the scenario begins with a Raft snapshot, or its first fault has a snapshot inside.
+	Snapshot *readback.Snapshot
 }
 
 // stepsOfParts chooses the described steps that need a part of the workload.
@@ -48,7 +50,7 @@ func (w *Workload) startReadBack(ctx context.Context) {
 		return
 	}
 
-	o := readback.Options{MayDamage: w.ReadBack.MayDamage, Replication: w.ReadBack.Replication, Seed: w.Seed}
+	o := readback.Options{MayDamage: w.ReadBack.MayDamage, Replication: w.ReadBack.Replication, Seed: w.Seed, Snapshot: w.ReadBack.Snapshot}
 	for _, n := range w.nodes {
 		o.Nodes = append(o.Nodes, n.Target)
 	}

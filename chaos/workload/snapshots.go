@@ -17,7 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// WriteSnapshots asks the nodes for a snapshot of each Raft group, and records their answers. A node that refuses changes no verdict.
+// WriteSnapshots asks the nodes for a snapshot of each Raft group, and records their answers.
 // The caller must know that the run may damage the cluster.
 func (w *Workload) WriteSnapshots(ctx context.Context, nodes []int) {
 	var chosen []*node
@@ -64,6 +64,7 @@ func (n *node) writeSnapshot(ctx context.Context) history.Snapshot {
 			snapshot.Problem = fmt.Sprintf("the request for %s got no answer: %s", group, a.Err)
 			return snapshot
 		default:
+			snapshot.HasFailed = true
 			snapshot.Problem = fmt.Sprintf("the request for %s got the answer %d %s", group, a.Status, cut(a.Body, 200))
 		}
 	}

@@ -155,6 +155,10 @@ func (c *client) awaitTurn(ctx context.Context, phase Phase) bool {
 		return !c.parent.settled.IsZero() && poll.Sleep(ctx, time.Until(c.parent.settled))
 	case phase == Before && (len(c.item.state) > 2 || c.item.comesLast()):
 		return true // a further wait would delay the first fault
+	case phase == During && c.item.isForSnapshot:
+		// Earlier, the other nodes may still lack a leader. The write would then fail, and no snapshot would have it.
+		spread := time.Duration(c.random.Int64N(int64(timeBefore)))
+		return poll.Sleep(ctx, c.parent.options.Snapshot.After+spread)
 	}
 	return poll.Sleep(ctx, time.Duration(c.random.Int64N(int64(length))))
 }

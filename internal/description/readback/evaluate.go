@@ -323,16 +323,18 @@ func sameAs(r entry) func(entry) bool {
 	return func(other entry) bool { return other.Digest == r.Digest }
 }
 
-// findNotShown adds a finding if the node of a write answers all its reads as it did before that write.
+// findNotShown adds a finding if the node of a write answers all its reads as it did before that write. The same holds if the write
+// is no deletion, and the node refuses all those reads: these new answers would otherwise become the expected answers.
 func (e *evaluation) findNotShown(it *itemRecording, w *entry, expected map[string]entry) {
 	keys := slices.Sorted(maps.Keys(w.Before))
+	isUnchanged := true
+	isDestroyed := w.KeepsItem
 	for _, key := range keys {
 		answer, isKnown := expected[key]
-		if !isKnown || answer.Digest != w.Before[key] {
-			return
-		}
+		isUnchanged = isUnchanged && isKnown && answer.Digest == w.Before[key]
+		isDestroyed = isDestroyed && isKnown && answer.Digest == refused
 	}
-	if len(keys) == 0 {
+	if len(keys) == 0 || (!isUnchanged && !isDestroyed) {
 		return
 	}
 

@@ -15,6 +15,7 @@ import (
 type written struct {
 	item                      Item
 	isUnacknowledged, mayStay bool
+	isDeletion                bool
 	// lifetime is that of an empty service, or 0.
 	lifetime time.Duration
 	// answers has the reads of each node, as in "20=new 30=old". The answer "-" is none.
@@ -31,7 +32,7 @@ func (w written) evaluate(t *testing.T, c Conditions) Result {
 	log.Record(reports.KindFact, eventItem, at(0), at(0), w.item)
 	log.Record(reports.KindRequest, eventWrite, at(0), at(0), operation{
 		Step: "write.v1", IsAcknowledged: !w.isUnacknowledged, MustShow: !w.mayStay, Before: map[string]string{"read.v1": "old"},
-		Lifetime: w.lifetime,
+		Lifetime: w.lifetime, KeepsItem: !w.isDeletion,
 	})
 	if w.end > 0 {
 		log.Record(reports.KindFact, eventEnd, at(w.end), at(w.end), ended{})
@@ -66,6 +67,7 @@ func withRestart(nodes ...int) Conditions {
 
 func TestFindings(t *testing.T) {
 	const right = "20=new 90=new"
+	const gone = "20=refused 90=refused"
 	expiring := Item{OfServices: []string{"read.v1"}}
 
 	for name, row := range map[string]struct {
@@ -86,7 +88,9 @@ func TestFindings(t *testing.T) {
 		"all nodes drop the write at once": {
 			written{answers: [3]string{"1=new 4=new 20=gone 21=gone", "", ""}}, withoutFaults, "not-kept 0",
 		},
-		"a write shows in two steps": {written{answers: [3]string{"1=half 2=half 4=new 20=new", right, right}}, withoutFaults, ""},
+		"a write destroys its item":   {written{answers: [3]string{gone, gone, gone}}, withoutFaults, "not-shown 0"},
+		"a deletion removes its item": {written{isDeletion: true, answers: [3]string{gone, gone, gone}}, withoutFaults, ""},
+		"a write shows in two steps":  {written{answers: [3]string{"1=half 2=half 4=new 20=new", right, right}}, withoutFaults, ""},
 
 		"a node is wrong while it recovers": {written{answers: [3]string{right, "20=new 60=old 80=old 90=new", right}}, withRestart(1), ""},
 		"a node has lost the write":         {written{answers: [3]string{right, "20=new 60=old 90=old 91=old", right}}, withRestart(1), "not-kept 1"},

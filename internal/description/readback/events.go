@@ -81,6 +81,8 @@ type operation struct {
 
 	IsAcknowledged bool `json:"acknowledged,omitempty"`
 	MustShow       bool `json:"mustShow,omitempty"`
+	// KeepsItem is true for a write that is no deletion.
+	KeepsItem bool `json:"keepsItem,omitempty"`
 	// Lifetime, unless 0, is how long after the first write of the item its service is certain to exist, if no write follows this write.
 	Lifetime time.Duration `json:"lifetime,omitempty"`
 	// Before has the digests that the read-back of a write has given just before it, at the same node.

@@ -11,7 +11,7 @@ import (
 
 // The reason codes of findings.
 const (
-	// NotShown means that the node of an acknowledged write answers as it did before that write.
+	// NotShown means that the node of an acknowledged write answers as it did before that write, or has lost the item.
 	NotShown = "not-shown"
 	// Differs means that a node has never given the expected answer.
 	Differs = "differs"
@@ -43,6 +43,8 @@ type Finding struct {
 	Write     string
 	Writer    int
 	WrittenAt time.Duration
+	// IsInDescribedState is true if that write has met the data that the description names for it. Runs make such writes with any seed.
+	IsInDescribedState bool
 	// IsRefused is true if the wrong answer is an error. Differences are those between two other answers.
 	IsRefused   bool
 	Differences []compare.Difference
@@ -67,6 +69,7 @@ func newFinding(code string, p period, expected, found entry) Finding {
 		f.Write = p.write.Step
 		f.Writer = p.write.Node
 		f.WrittenAt = p.write.event.Sent
+		f.IsInDescribedState = p.write.MustShow
 		f.MayBeCreatedAgain = p.item.mayHaveExpiredBefore(f.WrittenAt)
 		f.Evidence = append(f.Evidence, p.write.event)
 	}
@@ -114,7 +117,11 @@ func (f Finding) Describe(w Words) string {
 
 	switch f.Code {
 	case NotShown:
-		return fmt.Sprintf("%s: %s and acknowledged it, but at %s it answered %s as before", f.Item.Name, write, w.Time(f.From), f.Read)
+		how := "as before"
+		if f.IsRefused {
+			how = "with an error"
+		}
+		return fmt.Sprintf("%s: %s and acknowledged it, but at %s it answered %s %s", f.Item.Name, write, w.Time(f.From), f.Read, how)
 	case Disagree:
 		return fmt.Sprintf("%s: %s, unlike at %s", f.Item.Name, wrong, w.Node(f.comparedWith))
 	case NotKept:

@@ -23,6 +23,8 @@ type item struct {
 	reads []testcase.Step
 	// isShared is true for a state that other items need. Its names lack the id of an item, so lists show it only through those items.
 	isShared bool
+	// isForSnapshot is true for a change that comes at a time when a Raft snapshot takes it up.
+	isForSnapshot bool
 }
 
 // write is a step with the reads that show its effect.

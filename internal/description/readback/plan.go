@@ -36,6 +36,8 @@ type planner struct {
 	writes, reads []*testcase.Case
 	// omitted has the reason for each operation of the line that the run does not send.
 	omitted map[string]string
+	// snapshot is nil for a run without Raft snapshots.
+	snapshot *Snapshot
 }
 
 func newPlanner(d *testcase.Deployment, seed uint64, obstacleTo func(testcase.Step) string) *planner {
@@ -75,7 +77,7 @@ func (p *planner) itemsOfWrites() (all []*item) {
 
 		items := p.inEachPhase(cases)
 		if changesData := cases[0].Route.Given != ""; changesData {
-			items = shuffled(p.random, items)[:1]
+			items = []*item{p.chooseChange(items)}
 		}
 		all = append(all, items...)
 	}
@@ -84,6 +86,21 @@ func (p *planner) itemsOfWrites() (all []*item) {
 		all = append(all, p.pairs(phase)...)
 	}
 	return all
+}
+
+// chooseChange returns one of the items that an operation has for the phases.
+//
+// A change tests a snapshot only if the snapshot has that change. A default run has just one scenario in which a node catches up, so
+// a random phase would leave two of three changes untested there.
+func (p *planner) chooseChange(items []*item) *item {
+	items = shuffled(p.random, items)
+	for _, it := range items {
+		if p.snapshot != nil && it.writes[0].phase == p.snapshot.Phase {
+			it.isForSnapshot = true
+			return it
+		}
+	}
+	return items[0]
 }
 
 // inEachPhase gives each phase another situation of an operation, as far as the operation has several.

@@ -75,6 +75,27 @@ func TestEachWriteIsPlannedAndEachCreationInEachPhase(t *testing.T) {
 	})
 }
 
+func TestEachChangeComesWhenASnapshotTakesItUp(t *testing.T) {
+	eachPlan(t, testcase.Deployment{MayLeaveData: true}, func(g Gomega, p *planner, _ []*item) {
+		for _, phase := range []Phase{Before, During} {
+			p.snapshot = &Snapshot{Phase: phase}
+
+			var planned []string
+			for _, it := range p.itemsOfWrites() {
+				if it.isForSnapshot && it.writes[0].phase == phase {
+					planned = append(planned, it.writes[0].Route.Name)
+				}
+			}
+
+			for _, c := range p.writes {
+				if c.Route.Given != "" && !c.Route.ChangesServer && p.itemOf(c, phase).fits(phase) {
+					g.Expect(planned).To(ContainElement(c.Route.Name))
+				}
+			}
+		}
+	})
+}
+
 func TestAClusterThatMustLastGetsOnlyWritesWithAnUndo(t *testing.T) {
 	d := testcase.Deployment{Forbidden: map[string]string{string(harm.GrayRelease): "it harms"}}
 	eachPlan(t, d, func(g Gomega, p *planner, items []*item) {

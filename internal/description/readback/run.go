@@ -40,6 +40,16 @@ type Options struct {
 	Replication time.Duration
 	// Seed chooses the routes, the situations, the pairs and the nodes.
 	Seed uint64
+	// Snapshot, if not nil, is the first Raft snapshot of the scenario.
+	Snapshot *Snapshot
+}
+
+// Snapshot says when the nodes write a Raft snapshot.
+type Snapshot struct {
+	// Phase is Before for a snapshot before the first fault, and During for a snapshot inside that fault.
+	Phase Phase
+	// After is the time from the start of the fault until a snapshot inside it.
+	After time.Duration
 }
 
 // Run is a set of running clients.
@@ -86,6 +96,7 @@ func Start(ctx context.Context, o Options, rec Recorder) *Run {
 		}
 		return o.ObstacleTo(s)
 	})
+	p.snapshot = o.Snapshot
 
 	if o.OnlyReads {
 		r.start(ctx, p, p.itemsOfReads())
