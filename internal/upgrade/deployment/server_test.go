@@ -77,7 +77,7 @@ func TestARenamedPropertyLeavesTheValueOfTheNewName(t *testing.T) {
 }
 
 func TestWhichLinesOfCustomPropertiesDecide(t *testing.T) {
-	for variables, isOverridden := range map[string]bool{"": false, "environment: [B=3], ": true} {
+	for variables, isOverridden := range map[string]bool{"": false, "environment: [B=3],": true} {
 		g := NewWithT(t)
 		n := firstNode(t, compose(variables+"volumes: ['./p:/home/nacos/init.d/custom.properties']", "p", "a=1\nb=2")...)
 		deciding, hasOverridden := n.At("2.0.4").CustomProperties()
