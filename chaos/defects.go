@@ -20,12 +20,15 @@ type releaseDefects struct {
 }
 
 // knownDefects returns the defects of the releases that the nodes have, or get in an upgrade. Each is returned once. A cluster has none
-// unless all its nodes are official releases.
+// unless all its nodes are official releases, or reference servers.
 func (o Options) knownDefects(ctx context.Context) ([]releaseDefects, error) {
 	if o.Cluster == nil {
 		return nil, nil
 	}
 	nodes := o.Cluster.Nodes()
+	if nodes[0].IsReferenceNode && !nodes[0].IsRelease {
+		return imitatedDefects(nodes[0])
+	}
 	if slices.ContainsFunc(nodes, func(node *fixtures.Target) bool { return !node.IsRelease }) {
 		return nil, nil
 	}
@@ -47,6 +50,21 @@ func (o Options) knownDefects(ctx context.Context) ([]releaseDefects, error) {
 		all = append(all, release)
 	}
 	return all, nil
+}
+
+// imitatedDefects returns the defects of Nacos that a reference server has on purpose, and that the read-back meets. Its other
+// defects show only in strict invariants, which a run checks only in order to see them fail.
+func imitatedDefects(node *fixtures.Target) ([]releaseDefects, error) {
+	known, err := requirements.KnownDefects(node.Version)
+	if err != nil {
+		return nil, err
+	}
+
+	isOfReadBack := func(s requirements.Symptom) bool { return s.Invariant == invariant.ReadBack }
+	imitated := slices.DeleteFunc(known, func(d requirements.KnownDefect) bool {
+		return !slices.Contains(d.SimulatedIn, node.Line) || !slices.ContainsFunc(d.Chaos, isOfReadBack)
+	})
+	return []releaseDefects{{version: node.Version, defects: imitated}}, nil
 }
 
 // versions returns those that the nodes have now and later. Some may be empty.

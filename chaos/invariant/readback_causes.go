@@ -2,6 +2,7 @@ package invariant
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
@@ -21,6 +22,8 @@ const (
 	BatchNotCopied = "batch-not-copied"
 	// ClusterMetadataNotCopied means that the nodes differ in the metadata of a cluster of a service.
 	ClusterMetadataNotCopied = "cluster-metadata-not-copied"
+	// FailedUpdateStays means that only the node of a failed request shows the new settings of a service.
+	FailedUpdateStays = "failed-update-stays"
 	// QuotaNotCopied means that the nodes differ in a quota.
 	QuotaNotCopied = "quota-not-copied"
 	// TypeNotCached means that a node serves an imported or cloned configuration with another type.
@@ -47,6 +50,10 @@ var causesOfFindings = []struct {
 	{BatchNotCopied, func(_ examination, f readback.Finding) bool {
 		return wrote(f, "register") && wrote(f, "register-batch")
 	}},
+	{FailedUpdateStays, func(_ examination, f readback.Finding) bool {
+		isOfSettings := slices.Contains([]string{"update-service", "update-cluster"}, readback.OperationOf(f.Write))
+		return isOfSettings && f.HasWriteFailed && len(f.Differences) > 0 && slices.Contains(f.Suspects, f.Writer)
+	}},
 	{ClusterMetadataNotCopied, func(_ examination, f readback.Finding) bool {
 		isOfService := func(d compare.Difference) bool { return d.Path == "metadata" || d.Path == "service.metadata" }
 		showsClusters := slices.Contains([]string{"get-service", "describe-service"}, readback.OperationOf(f.Read))
@@ -61,7 +68,9 @@ var causesOfFindings = []struct {
 	}},
 	{TagReturns, func(_ examination, f readback.Finding) bool {
 		isDeleted := wrote(f, "publish-tagged") && wrote(f, "delete-config", "delete-config-by-id")
-		isOnlyAtSomeNodes := len(f.Differences) == 0 // one of the two answers is "not found"
+		// A node without the release answers "not found". On older lines, it serves the configuration itself if that exists again.
+		lastWrite := readback.OperationOf(f.Write)
+		isOnlyAtSomeNodes := len(f.Differences) == 0 || (lastWrite != "publish-tagged" && !strings.HasPrefix(lastWrite, "delete-"))
 		return readback.OperationOf(f.Read) == "get-tagged" && isDeleted && isOnlyAtSomeNodes
 	}},
 	{LostInReplay, func(e examination, f readback.Finding) bool {

@@ -88,6 +88,13 @@ func withEarlierLoss(seconds time.Duration) findingEdit {
 	}
 }
 
+func failedAt(node int) findingEdit {
+	return inFinding(func(f *readback.Finding) {
+		f.HasWriteFailed = true
+		f.Writer = node
+	})
+}
+
 func wrongFrom(second time.Duration) findingEdit {
 	return inFinding(func(f *readback.Finding) { f.From = logOffset + second*time.Second })
 }
@@ -129,6 +136,13 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 				differingIn("clusters[a].metadata", "clusters[a].name"), inFinding(func(f *readback.Finding) { f.Differences[0].Kind = compare.OtherEntries }),
 			},
 		},
+		FailedUpdateStays: {
+			given: edits{afterWrites("update-service"), differingIn("protectThreshold"), failedAt(2)},
+			still: edits{afterWrites("update-cluster")},
+			not: edits{
+				afterWrites("create-service"), differingIn(), failedAt(0), inFinding(func(f *readback.Finding) { f.HasWriteFailed = false }),
+			},
+		},
 		QuotaNotCopied: {given: edits{byRead("get-capacity")}, still: edits{byRead("get-group-capacity")}, not: edits{byRead("get-config")}},
 		TypeNotCached: {
 			given: edits{byRead("get-config"), afterWrites("clone-config"), differingIn("contentType")},
@@ -136,8 +150,11 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		},
 		TagReturns: {
 			given: edits{byRead("get-tagged"), afterWrites("publish-tagged", "delete-config")},
-			still: edits{afterWrites("publish-tagged", "delete-config-by-id")},
-			not:   edits{byRead("get-config"), afterWrites("publish-tagged"), afterWrites("publish", "delete-config"), differingIn("content")},
+			still: edits{afterWrites("publish-tagged", "delete-config-by-id"), func(e *examination, f *readback.Finding) {
+				afterWrites("publish-tagged", "delete-config", "publish")(e, f)
+				differingIn("content")(e, f)
+			}},
+			not: edits{byRead("get-config"), afterWrites("publish-tagged"), afterWrites("publish", "delete-config"), differingIn("content")},
 		},
 		LostInReplay: {
 			given: edits{afterWrites("delete-service", "register"), persistent},

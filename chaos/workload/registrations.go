@@ -71,6 +71,10 @@ func (w *Workload) registerOverHTTP(ctx context.Context, n *node, i api.Instance
 	o := registration(history.HTTPInstances, "v1", n, i)
 	for Sleep(ctx, beatPeriod) {
 		w.write(o, n.send(context.WithoutCancel(ctx), requestTime, variants{api.V1.Register(i)}))
+
+		// On Nacos 1.x, an instance that has become unhealthy during a fault stays so until a heartbeat, even if it registers again.
+		// Source: nacos 1.4.8 naming/core/Cluster.java, updateIps
+		n.send(context.WithoutCancel(ctx), requestTime, variants{api.V1.Beat(i)})
 	}
 }
 

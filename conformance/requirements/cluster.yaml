@@ -115,6 +115,13 @@ requirements:
         chaos: [{invariant: read-back, code: cluster-metadata-not-copied}]
         workaround: Send the change to each node.
         sources: ["measured on 1.4.8, whose class Cluster updates another field than it reads"]
+      - id: failed-update-stays
+        versions: ["1.4"]
+        only: [cluster]
+        effect: If Raft refuses new settings of a service or of its cluster, the node that has got the request still shows them.
+        chaos: [{invariant: read-back, code: failed-update-stays}]
+        workaround: Repeat a failed update until it succeeds.
+        sources: ["the source of 1.4.8, where ServiceController.update and ClusterController.update change the service before they store it"]
       - id: quota-not-copied
         versions: [2.0..3.3.0-SNAPSHOT]
         only: [cluster, embedded-storage]
@@ -137,7 +144,6 @@ requirements:
         versions: [1.4..3.3.0-SNAPSHOT]
         only: [cluster]
         fixUnknown: true
-        simulatedIn: []
         effect: >-
           The deletion of a configuration removes its releases for a tag from the caches, but not from the database.
           Each node serves such a release again when it next loads the release, so the nodes differ.

@@ -147,7 +147,7 @@ type Operation struct {
 
 	// Effect is what a write does in its state.
 	Effect WriteEffect `yaml:"effect"`
-	// NoEffectIn is the range of the releases that acknowledge the write and do nothing, or is empty.
+	// NoEffectIn is the range of the releases that acknowledge the write and store nothing, or is empty.
 	NoEffectIn string `yaml:"noEffectIn"`
 	// Kept are further cases, with an effect that lasts. Only the runs that keep data for a while send them.
 	Kept map[string]Situation `yaml:"kept"`

@@ -287,6 +287,7 @@ operations:
     reads: *instanceReads
     undo: *deregister
   - name: set-health
+    noEffectIn: "1.4" # only the memory of a node has the new health. Source: nacos 1.4.8 naming/controllers/HealthController.java
     access: write
     routes:
       v1: PUT /v1/ns/health/instance

@@ -43,6 +43,8 @@ type Finding struct {
 	Write     string
 	Writer    int
 	WrittenAt time.Duration
+	// HasWriteFailed is true if that write got an error or no answer.
+	HasWriteFailed bool
 	// IsInDescribedState is true if that write has met the data that the description names for it. Runs make such writes with any seed.
 	IsInDescribedState bool
 	// IsRefused is true if the wrong answer is an error. Differences are those between two other answers.
@@ -69,6 +71,7 @@ func newFinding(code string, p period, expected, found entry) Finding {
 		f.Write = p.write.Step
 		f.Writer = p.write.Node
 		f.WrittenAt = p.write.event.Sent
+		f.HasWriteFailed = !p.write.IsAcknowledged
 		f.IsInDescribedState = p.write.MustShow
 		f.MayBeCreatedAgain = p.item.mayHaveExpiredBefore(f.WrittenAt)
 		f.Evidence = append(f.Evidence, p.write.event)

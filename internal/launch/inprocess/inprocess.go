@@ -147,7 +147,7 @@ func (c *Cluster) Target(node int) *fixtures.Target {
 	s := c.servers.Node(node)
 	b := s.Behaviour()
 	return &fixtures.Target{
-		Name: "embedded reference cluster", HTTP: s.Addr(), GRPC: s.GRPCAddr(), ContextPath: b.HTTP.ContextPath,
+		Name: "embedded reference cluster", HTTP: s.Addr(), GRPC: s.GRPCAddr(), ContextPath: b.HTTP.ContextPath, IsReferenceNode: true,
 		Version: b.Server.Version, Line: c.lines[node], Dial: c.memory.Dial, Listen: c.memory.Listen, ListenPacket: c.memory.ListenPacket,
 	}
 }
