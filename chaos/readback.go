@@ -1,6 +1,7 @@
 package chaos
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/description/readback"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -47,6 +49,18 @@ func (r *runner) readBack() *workload.ReadBack {
 	return &workload.ReadBack{
 		MayDamage: isStarted || getsFaults, MovesNodes: scenario.Has(r.scenario.Steps, cluster.NewAddress),
 		Replication: limits.Replication, Recovery: limits.Recovery, Snapshot: firstSnapshot(r.scenario.Steps),
+	}
+}
+
+// awaitLoadOfNewCluster waits until no node of a new cluster can load the ephemeral instances of the others any more. That load undoes
+// some writes. An excuse for those writes would also cover a server that loses them for another reason.
+func (r *runner) awaitLoadOfNewCluster(ctx context.Context) {
+	const retryOfLoad = 30 * time.Second
+
+	first := r.Cluster.Nodes()[0]
+	mayLoad := r.size() > 1 && !first.IsReferenceNode && !first.IsReferenceProcess && !release.Is1x(first.Version)
+	if r.isNewCluster && mayLoad {
+		workload.Sleep(ctx, retryOfLoad)
 	}
 }
 

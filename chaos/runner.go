@@ -119,6 +119,9 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 	}
 
 	options.ReadBack = r.readBack()
+	if options.ReadBack != nil {
+		r.awaitLoadOfNewCluster(ctx)
+	}
 
 	r.workload, err = workload.Start(ctx, options, r.rec)
 	if err != nil {
@@ -126,9 +129,6 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 		return engine.Untestable("%w", err)
 	}
 	defer r.workload.Close()
-	if r.isNewCluster {
-		r.rec.Fact(history.EventNewCluster, true)
-	}
 
 	finishSnapshots := r.prepareSnapshots(ctx)
 	defer finishSnapshots()

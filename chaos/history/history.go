@@ -26,7 +26,6 @@ const (
 	EventLateness    = "lateness"     // the Lateness of the whole scenario
 	EventNotPrepared = "not-prepared" // why the data could not be written before the first fault
 	EventMissingPart = "missing-part" // a MissingPart
-	EventNewCluster  = "new-cluster"  // all nodes have started just before the scenario
 	EventReplaced    = "replaced"     // why the scenario begins again on a new cluster
 )
 
@@ -58,8 +57,6 @@ type History struct {
 	Anomalies []Anomaly
 	// ReadBack has the described writes and reads, or is nil.
 	ReadBack *readback.Recording
-	// IsNewCluster is true if all nodes have started just before the scenario.
-	IsNewCluster bool
 	// IsUpgrade is true if the faults are the planned steps of an upgrade, with the restarts that may follow them.
 	IsUpgrade bool
 	// Offset is the time of the first event in the log, from which all times count.
@@ -208,8 +205,6 @@ func (h *History) add(entry Entry, lastRead map[series]Entry) (err error) {
 	case e.Name == EventCrash:
 		h.Crashes = append(h.Crashes, "")
 		err = json.Unmarshal(e.Data, &h.Crashes[len(h.Crashes)-1])
-	case e.Name == EventNewCluster:
-		h.IsNewCluster = true
 	case e.Name == EventReady:
 		h.Ready = entry.End
 	case e.Name == EventNote:

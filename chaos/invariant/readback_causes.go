@@ -22,6 +22,8 @@ const (
 	BatchNotCopied = "batch-not-copied"
 	// ClusterMetadataNotCopied means that the nodes differ in the metadata of a cluster of a service.
 	ClusterMetadataNotCopied = "cluster-metadata-not-copied"
+	// LostAfterReconnection means that an instance of a gRPC client has lost an operator's update after it has registered again.
+	LostAfterReconnection = "lost-after-reconnection"
 	// FailedUpdateStays means that only the node of a failed request shows the new settings of a service.
 	FailedUpdateStays = "failed-update-stays"
 	// QuotaNotCopied means that the nodes differ in a quota.
@@ -49,6 +51,9 @@ var causesOfFindings = []struct {
 	}},
 	{BatchNotCopied, func(_ examination, f readback.Finding) bool {
 		return wrote(f, "register") && wrote(f, "register-batch")
+	}},
+	{LostAfterReconnection, func(_ examination, f readback.Finding) bool {
+		return f.Item.HasNewConnection && wrote(f, "update") && differsOnlyIn(f, "weight", "enabled", "metadata")
 	}},
 	{FailedUpdateStays, func(_ examination, f readback.Finding) bool {
 		isOfSettings := slices.Contains([]string{"update-service", "update-cluster"}, readback.OperationOf(f.Write))
@@ -193,10 +198,6 @@ func isLostChangeOfClient(f readback.Finding) bool {
 const loadTime = 35 * time.Second
 
 func (e examination) isSoonAfterStartOfAll(at time.Duration) bool {
-	if e.IsNewCluster && at <= loadTime {
-		return true
-	}
-
 	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
 		return f.Kind.EndsNodes() && len(f.Nodes) == e.Nodes && f.Start <= at && at <= f.End+loadTime
 	})

@@ -70,15 +70,6 @@ func writtenAt(second time.Duration) findingEdit {
 	return inFinding(func(f *readback.Finding) { f.WrittenAt = logOffset + second*time.Second })
 }
 
-// inNewCluster lets a cluster that has just started take the write, and restarts only one of its nodes.
-func inNewCluster(second time.Duration) findingEdit {
-	return func(e *examination, f *readback.Finding) {
-		inHistory()(e, f)
-		writtenAt(second)(e, f)
-		e.IsNewCluster = true
-	}
-}
-
 // withEarlierLoss adds a finding of the same kind, for a write some seconds earlier.
 func withEarlierLoss(seconds time.Duration) findingEdit {
 	return func(e *examination, f *readback.Finding) {
@@ -136,6 +127,10 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 				differingIn("clusters[a].metadata", "clusters[a].name"), inFinding(func(f *readback.Finding) { f.Differences[0].Kind = compare.OtherEntries }),
 			},
 		},
+		LostAfterReconnection: {
+			given: edits{afterWrites("register", "update", "register"), ofItem(readback.Item{HasNewConnection: true}), differingIn("weight")},
+			not:   edits{anyItem, afterWrites("register", "register"), differingIn("port"), differingIn()},
+		},
 		FailedUpdateStays: {
 			given: edits{afterWrites("update-service"), differingIn("protectThreshold"), failedAt(2)},
 			still: edits{afterWrites("update-cluster")},
@@ -173,9 +168,9 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		},
 		UndoneByLoad: {
 			given: edits{inHistory(faultOn(0, 1, 2)), afterWrites("deregister"), ephemeral, withCode(readback.NotShown), writtenAt(55)},
-			still: edits{writtenAt(10), inNewCluster(35), withEarlierLoss(2), withEarlierLoss(36)},
+			still: edits{writtenAt(10), withEarlierLoss(2), withEarlierLoss(36)},
 			not: edits{
-				writtenAt(9), writtenAt(56), inNewCluster(36), inHistory(faultOn(0, 1)), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)),
+				writtenAt(9), writtenAt(56), inHistory(faultOn(0, 1)), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)),
 				anyItem, afterWrites("update"), withCode(readback.Differs), withEarlierLoss(3),
 			},
 		},

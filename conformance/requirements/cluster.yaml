@@ -107,6 +107,14 @@ requirements:
         chaos: [{invariant: persistent-instances, code: removal-not-loaded}, {invariant: read-back, code: removal-not-loaded}]
         workaround: Restart that node.
         sources: [alibaba/nacos#10468]
+      - id: update-lost-after-reconnection
+        versions: [2.0..2.2]
+        only: [cluster]
+        simulatedIn: []
+        effect: A minute after a gRPC client has reconnected, its instances lose the weight and metadata that an operator has set.
+        chaos: [{invariant: read-back, code: lost-after-reconnection}]
+        workaround: Set the values again.
+        sources: [alibaba/nacos#10975]
       - id: cluster-metadata-not-copied
         versions: ["1.4"]
         only: [cluster]

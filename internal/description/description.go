@@ -193,7 +193,7 @@ type Situation struct {
 	Given string   `yaml:"given"`
 	With  string   `yaml:"with"`
 	Reads []string `yaml:"reads"`
-	// Over is "http" for a case that gRPC does not have.
+	// Over is "http" for a case that gRPC does not have, and "grpc" for a case that only gRPC has.
 	Over string `yaml:"over"`
 	// Lasts is true for a case that only a disposable server gets.
 	Lasts bool `yaml:"lasts"`
@@ -205,6 +205,11 @@ type Situation struct {
 	NoUndo bool `yaml:"noUndo"`
 	// Effect, if it is not empty, replaces the effect of the operation.
 	Effect WriteEffect `yaml:"effect"`
+}
+
+// AppliesTo reports whether a route has the transport of the case.
+func (s Situation) AppliesTo(r *Route) bool {
+	return s.Over == "" || (s.Over == "grpc") == (r.API == GRPC)
 }
 
 // Item is the main kind of data of an area.

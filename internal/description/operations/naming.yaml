@@ -118,6 +118,7 @@ states:
     - pause
     - deregister ephemeral=false port=12
   connected: [register.grpc weight=2]
+  operated: [register.grpc weight=2, pause, update weight=7]
   batch: [register-batch]
   subscribed: [register, subscribe]
   clients: [register.grpc, "register port=12 metadata={lasting}", subscribe, subscribe connection=b, subscribe connection=c]
@@ -149,6 +150,7 @@ operations:
     heartbeats: [beat, renew]
     kept:
       persistent without checks: {given: unchecked, with: ephemeral=false healthy=false, over: http}
+      on a new connection, after an update: {given: operated, with: 'connection=new metadata={"again":"1"}', over: grpc}
     access: write
     routes:
       v1-client: POST /v1/ns/instance

@@ -64,6 +64,7 @@ func (r *Run) newClient(it *item, names description.Variables, random *rand.Rand
 	recorded := Item{
 		Number: c.number, Name: it.name, Writes: it.operations(), Area: it.area.Name, Delay: it.delay(), IsUnwritten: len(it.steps()) == 0,
 		IsEphemeral: it.needsHeartbeats() || it.needsConnection(), IsPersistent: slices.ContainsFunc(it.steps(), testcase.Step.IsPersistent),
+		HasNewConnection: slices.ContainsFunc(it.steps(), reconnects),
 	}
 	for _, s := range it.reads {
 		key := keyOf(s)
@@ -362,6 +363,11 @@ func (c *client) writeAndAwait(ctx context.Context, n *node, w write, before map
 	// A node that does not show the last write of the state yet may answer as it will after the deletion.
 	if w.Route.Effect == description.Deletes && !c.showsWholeState {
 		w.mustShow = false
+	}
+
+	if reconnects(w.Step) {
+		c.connections.close()
+		poll.Sleep(ctx, 2*pauseTime) // Nacos tells the other nodes after a second
 	}
 
 	if c.write(ctx, n, w, before) != compare.Accepted {

@@ -50,6 +50,8 @@ type Item struct {
 	// IsEphemeral is true if the item lives only as long as its client. IsPersistent is true if it has a persistent instance.
 	IsEphemeral  bool `json:"ephemeral,omitempty"`
 	IsPersistent bool `json:"persistent,omitempty"`
+	// HasNewConnection is true if its client reconnects before a write.
+	HasNewConnection bool `json:"newConnection,omitempty"`
 	// IsUnwritten is true for data that exists without a write of the run.
 	IsUnwritten bool `json:"unwritten,omitempty"`
 	// Delay is how much longer than usual its writes may take to show.

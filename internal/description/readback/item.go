@@ -117,13 +117,17 @@ func (it *item) fits(phase Phase) bool {
 	switch {
 	case phase == Before:
 		return true
-	case it.delay() > 0 || slices.ContainsFunc(it.steps(), isCostly):
+	case it.delay() > 0 || slices.ContainsFunc(it.steps(), isCostly) || slices.ContainsFunc(it.steps(), reconnects):
 		return false
 	}
 
 	// While the nodes disagree on who is responsible for an instance of HTTP, its client must register it again and again.
 	return phase == After || !it.needsHeartbeats()
 }
+
+// reconnects reports whether the client closes its connections before a step. That happens only before the faults: during a fault,
+// the other nodes can learn of the closing and of the step in any order.
+func reconnects(s testcase.Step) bool { return s.With["connection"] == "new" }
 
 func isCostly(s testcase.Step) bool { return s.Route != nil && s.Route.IsCostly }
 

@@ -80,10 +80,24 @@ func (p *planner) itemsOfWrites() (all []*item) {
 			items = []*item{p.chooseChange(items)}
 		}
 		all = append(all, items...)
+		all = append(all, p.keptItems(cases)...)
 	}
 
 	for _, phase := range phases {
 		all = append(all, p.pairs(phase)...)
+	}
+	return all
+}
+
+// keptItems returns an item for each case that is described only for runs that keep data. Such a case needs a long time to show a
+// defect, so it comes before the faults, and with any seed.
+func (p *planner) keptItems(cases []*testcase.Case) (all []*item) {
+	for _, routes := range groupBy(cases, func(c *testcase.Case) string { return c.Name }) {
+		for name := range routes[0].Route.Kept {
+			if routes[0].Name == "("+name+")" {
+				all = append(all, p.firstFitting(routes, Before))
+			}
+		}
 	}
 	return all
 }

@@ -75,6 +75,15 @@ func TestEachWriteIsPlannedAndEachCreationInEachPhase(t *testing.T) {
 	})
 }
 
+func TestAClientReconnectsInEveryRunWithGRPC(t *testing.T) {
+	eachPlan(t, testcase.Deployment{MayLeaveData: true}, func(g Gomega, p *planner, items []*item) {
+		hasGRPC := slices.ContainsFunc(p.writes, func(c *testcase.Case) bool { return c.Route.API == description.GRPC })
+		hasReconnection := slices.ContainsFunc(items, func(it *item) bool { return slices.ContainsFunc(it.steps(), reconnects) })
+
+		g.Expect(hasReconnection).To(Equal(hasGRPC))
+	})
+}
+
 func TestEachChangeComesWhenASnapshotTakesItUp(t *testing.T) {
 	eachPlan(t, testcase.Deployment{MayLeaveData: true}, func(g Gomega, p *planner, _ []*item) {
 		for _, phase := range []Phase{Before, During} {

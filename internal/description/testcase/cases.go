@@ -159,7 +159,7 @@ func (l *Line) situations(base *Case) (all []*Case) {
 
 // inSituation returns nil if the route of the case cannot have the situation.
 func (l *Line) inSituation(base *Case, name string, s description.Situation) *Case {
-	if s.Over != "" && base.Route.API == description.GRPC {
+	if !s.AppliesTo(base.Route) {
 		return nil
 	}
 

@@ -83,7 +83,7 @@ func factorsOf(base *Case) (all []factor) {
 	states := factor{values: []string{base.State}}
 	for _, name := range slices.Sorted(maps.Keys(r.Cases)) {
 		s := r.Cases[name]
-		isOfRoute := r.API != description.GRPC || s.Over == ""
+		isOfRoute := s.AppliesTo(r)
 		if isOfRoute && s.Given != "" && s.With == "" && !slices.Contains(states.values, s.Given) {
 			states.values = append(states.values, s.Given)
 		}

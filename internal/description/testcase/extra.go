@@ -91,7 +91,7 @@ func (l *Line) repetitions(base *Case) (all []*Case) {
 func (l *Line) updates(base *Case) (all []*Case) {
 	r := base.Route
 	again, exists := r.Cases["again"]
-	if !exists || (again.Over != "" && r.API == description.GRPC) {
+	if !exists || !again.AppliesTo(r) {
 		return nil
 	}
 

@@ -61,7 +61,7 @@ func (c *Case) SplitAtRestart() (before, after []Step) {
 // generatedCases returns a case for each generated value of each input of a route.
 func (l *Line) generatedCases(r *description.Route) (all []*Case) {
 	s := r.ReadBack
-	if s == nil || !l.Serves(r) || (s.Over != "" && r.API == description.GRPC) {
+	if s == nil || !l.Serves(r) || !s.AppliesTo(r) {
 		return nil
 	}
 
