@@ -50,7 +50,8 @@ func Causes() []string {
 		LoserServed, NotForwarded, HandoverGap, CopyNotRepaired, EmptyAfterStart, BecameEphemeral, UnhealthyAfterStart, NotNotified,
 		HiddenAfterStart, HiddenAfterErase, HiddenAfterSnapshot, MissingDuringChange,
 		SwitchesNotLoaded, ExpiredEarly, BatchNotCopied, ClusterMetadataNotCopied, QuotaNotCopied, TypeNotCached, RemovalNotLoaded,
-		TagReturns, LostInReplay, UndoneByLoad, FailedUpdateStays, LostAfterReconnection,
+		TagReturns, LostInReplay, UndoneByLoad, LostAfterReconnection,
+		FailedUpdateStays, FailureAcknowledged, OutdatedAfterStart, HealthOfUpdate, ClusterRemoved,
 	}
 }
 

@@ -18,6 +18,8 @@ type Limits struct {
 	Detection time.Duration
 	// CopyExpiry is how long a node keeps an instance whose removal it has missed.
 	CopyExpiry time.Duration
+
+	is1x bool
 }
 
 // LimitsOf returns the limits of a release line.
@@ -26,6 +28,7 @@ func LimitsOf(line string) Limits {
 	if line == "1.4" {
 		l.Recovery = 45 * time.Second
 		l.CopyExpiry = 60 * time.Second
+		l.is1x = true
 	}
 	return l
 }

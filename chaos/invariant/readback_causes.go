@@ -2,7 +2,6 @@ package invariant
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
@@ -24,8 +23,6 @@ const (
 	ClusterMetadataNotCopied = "cluster-metadata-not-copied"
 	// LostAfterReconnection means that an instance of a gRPC client has lost an operator's update after it has registered again.
 	LostAfterReconnection = "lost-after-reconnection"
-	// FailedUpdateStays means that only the node of a failed request shows the new settings of a service.
-	FailedUpdateStays = "failed-update-stays"
 	// QuotaNotCopied means that the nodes differ in a quota.
 	QuotaNotCopied = "quota-not-copied"
 	// TypeNotCached means that a node serves an imported or cloned configuration with another type.
@@ -38,11 +35,14 @@ const (
 	UndoneByLoad = "undone-by-load"
 )
 
-// causesOfFindings has the reason codes with the findings that each explains. The first row that applies counts.
-var causesOfFindings = []struct {
+// causeOfFinding is a reason code with the findings that it explains.
+type causeOfFinding struct {
 	code     string
 	explains func(examination, readback.Finding) bool
-}{
+}
+
+// causesOfFindings is in the order of precedence.
+var causesOfFindings = []causeOfFinding{
 	{SwitchesNotLoaded, func(e examination, f readback.Finding) bool {
 		return readback.OperationOf(f.Read) == "get-switches" && e.hasLoadedSnapshot(f)
 	}},
@@ -54,10 +54,6 @@ var causesOfFindings = []struct {
 	}},
 	{LostAfterReconnection, func(_ examination, f readback.Finding) bool {
 		return f.Item.HasNewConnection && wrote(f, "update") && differsOnlyIn(f, "weight", "enabled", "metadata")
-	}},
-	{FailedUpdateStays, func(_ examination, f readback.Finding) bool {
-		isOfSettings := slices.Contains([]string{"update-service", "update-cluster"}, readback.OperationOf(f.Write))
-		return isOfSettings && f.HasWriteFailed && len(f.Differences) > 0 && slices.Contains(f.Suspects, f.Writer)
 	}},
 	{ClusterMetadataNotCopied, func(_ examination, f readback.Finding) bool {
 		isOfService := func(d compare.Difference) bool { return d.Path == "metadata" || d.Path == "service.metadata" }
@@ -74,13 +70,12 @@ var causesOfFindings = []struct {
 	{TagReturns, func(_ examination, f readback.Finding) bool {
 		isDeleted := wrote(f, "publish-tagged") && wrote(f, "delete-config", "delete-config-by-id")
 		// A node without the release answers "not found". On older lines, it serves the configuration itself if that exists again.
-		lastWrite := readback.OperationOf(f.Write)
-		isOnlyAtSomeNodes := len(f.Differences) == 0 || (lastWrite != "publish-tagged" && !strings.HasPrefix(lastWrite, "delete-"))
+		isOnlyAtSomeNodes := len(f.Differences) == 0 || !endsWith(f, "publish-tagged", "delete-config", "delete-config-by-id")
 		return readback.OperationOf(f.Read) == "get-tagged" && isDeleted && isOnlyAtSomeNodes
 	}},
 	{LostInReplay, func(e examination, f readback.Finding) bool {
 		isCreatedAgain := f.MayBeCreatedAgain || wrote(f, "delete-service")
-		isRegistration := slices.Contains([]string{"register", "register-persistent"}, readback.OperationOf(f.Write))
+		isRegistration := endsWith(f, "register", "register-persistent")
 		replaysWrite := func(fault history.Fault, node int) bool {
 			return f.WrittenAt-e.Offset <= fault.End && restarts(fault, node)
 		}
@@ -95,7 +90,7 @@ var causesOfFindings = []struct {
 		return isLostChangeOfClient(f) && e.isSoonAfterStartOfAll(f.WrittenAt-e.Offset) && !slices.ContainsFunc(e.findings, isAtOtherMoment)
 	}},
 	{RemovalNotLoaded, func(e examination, f readback.Finding) bool {
-		isDeletion := slices.Contains([]string{"deregister", "deregister-persistent"}, readback.OperationOf(f.Write))
+		isDeletion := endsWith(f, "deregister", "deregister-persistent")
 		return isDeletion && f.Code == readback.Differs && f.Item.IsPersistent && e.follows(f, e.MissesSnapshot)
 	}},
 	{HiddenAfterSnapshot, func(e examination, f readback.Finding) bool {
@@ -126,7 +121,12 @@ var causesOfFindings = []struct {
 }
 
 func (e examination) causeOfFinding(f readback.Finding) string {
-	for _, c := range causesOfFindings {
+	causes := causesOfFindings
+	if e.is1x {
+		causes = slices.Concat(causesOn1x, causes)
+	}
+
+	for _, c := range causes {
 		if c.explains(e, f) {
 			return c.code
 		}
@@ -137,6 +137,11 @@ func (e examination) causeOfFinding(f readback.Finding) string {
 // wrote reports whether the item of a finding has got one of some operations.
 func wrote(f readback.Finding, operations ...string) bool {
 	return slices.ContainsFunc(f.Item.Writes, func(name string) bool { return slices.Contains(operations, name) })
+}
+
+// endsWith reports whether the last write before a finding is one of some operations.
+func endsWith(f readback.Finding, operations ...string) bool {
+	return slices.Contains(operations, readback.OperationOf(f.Write))
 }
 
 // differsOnlyIn reports whether a wrong answer has all entries of the expected answer, and other values in only some properties.
@@ -189,7 +194,7 @@ func (e examination) writerEndsSoon(f readback.Finding) bool {
 
 // isLostChangeOfClient reports whether a node has not shown a write to the data that Distro copies.
 func isLostChangeOfClient(f readback.Finding) bool {
-	isOfClient := slices.Contains([]string{"register", "register-batch", "deregister", "deregister-own"}, readback.OperationOf(f.Write))
+	isOfClient := endsWith(f, "register", "register-batch", "deregister", "deregister-own")
 	return f.Code == readback.NotShown && f.Item.IsEphemeral && isOfClient
 }
 

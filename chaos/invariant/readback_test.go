@@ -79,6 +79,9 @@ func withEarlierLoss(seconds time.Duration) findingEdit {
 	}
 }
 
+func on1x(e *examination, _ *readback.Finding) { e.Limits = LimitsOf("1.4") }
+func on2x(e *examination, _ *readback.Finding) { e.Limits = LimitsOf("2.5") }
+
 func failedAt(node int) findingEdit {
 	return inFinding(func(f *readback.Finding) {
 		f.HasWriteFailed = true
@@ -132,11 +135,31 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 			not:   edits{anyItem, afterWrites("register", "register"), differingIn("port"), differingIn()},
 		},
 		FailedUpdateStays: {
-			given: edits{afterWrites("update-service"), differingIn("protectThreshold"), failedAt(2)},
+			given: edits{on1x, afterWrites("update-service"), differingIn("protectThreshold"), failedAt(2)},
 			still: edits{afterWrites("update-cluster")},
 			not: edits{
-				afterWrites("create-service"), differingIn(), failedAt(0), inFinding(func(f *readback.Finding) { f.HasWriteFailed = false }),
+				on2x, afterWrites("create-service"), differingIn(), failedAt(0), inFinding(func(f *readback.Finding) { f.HasWriteFailed = false }),
 			},
+		},
+		FailureAcknowledged: {
+			given: edits{on1x, afterWrites("delete-metadata"), persistent, writtenAt(15), inFinding(func(f *readback.Finding) { f.Writer = 2 })},
+			not:   edits{on2x, afterWrites("update"), anyItem, writtenAt(9), inFinding(func(f *readback.Finding) { f.Writer = 0 })},
+		},
+		OutdatedAfterStart: {
+			given: edits{on1x, afterWrites("delete-service"), ofItem(readback.Item{Area: description.NamingArea}), writtenAt(15)},
+			still: edits{writtenAt(9), writtenAt(30)},
+			not: edits{
+				on2x, writtenAt(8), writtenAt(31), anyItem, withCode(readback.NotShown), inFinding(func(f *readback.Finding) { f.Suspects = []int{1} }),
+				ofItem(readback.Item{Area: description.NamingArea, IsEphemeral: true}),
+			},
+		},
+		HealthOfUpdate: {
+			given: edits{on1x, afterWrites("update"), persistent, differingIn("healthy")},
+			not:   edits{on2x, afterWrites("register"), anyItem, differingIn("weight"), wrongFrom(9)},
+		},
+		ClusterRemoved: {
+			given: edits{on1x, afterWrites("register", "update-service"), ephemeral},
+			not:   edits{on2x, afterWrites("register"), afterWrites("update-service"), anyItem, withCode(readback.NotShown)},
 		},
 		QuotaNotCopied: {given: edits{byRead("get-capacity")}, still: edits{byRead("get-group-capacity")}, not: edits{byRead("get-config")}},
 		TypeNotCached: {

@@ -126,10 +126,42 @@ requirements:
       - id: failed-update-stays
         versions: ["1.4"]
         only: [cluster]
-        effect: If Raft refuses new settings of a service or of its cluster, the node that has got the request still shows them.
+        effect: If Raft refuses new settings of a service or new metadata of an instance, the node that has got the request still shows them.
         chaos: [{invariant: read-back, code: failed-update-stays}]
         workaround: Repeat a failed update until it succeeds.
         sources: ["the source of 1.4.8, where ServiceController.update and ClusterController.update change the service before they store it"]
+      - id: failed-metadata-acknowledged
+        versions: ["1.4"]
+        only: [cluster]
+        simulatedIn: []
+        effect: If Raft refuses a change of the metadata of persistent instances, the node still answers with the status 200.
+        chaos: [{invariant: read-back, code: failure-acknowledged}]
+        workaround: Check that the list "updated" in the answer has the instances.
+        sources: [measured on 1.4.8, "the source of 1.4.8, InstanceController.batchOperateMetadata"]
+      - id: naming-outdated-after-restart
+        versions: ["1.4"]
+        only: [cluster]
+        simulatedIn: []
+        effect: A node that restarts can keep its old switches, services and persistent instances, if they were changed while it was down.
+        chaos: [{invariant: read-back, code: outdated-after-start}]
+        workaround: Change nothing while a node is down, or repeat those changes.
+        sources: [measured on 1.4.8, "the source of 1.4.8, BasePersistentServiceProcessor.listenOldRaftClose"]
+      - id: update-changes-health
+        versions: ["1.4"]
+        only: [cluster]
+        simulatedIn: []
+        effect: An update of a persistent instance stores it as healthy. A node shows that only after its restart, so the nodes then differ.
+        chaos: [{invariant: read-back, code: health-of-update}]
+        workaround: Send the parameter healthy with each update.
+        sources: [measured on 1.4.8, "the source of 1.4.8, Cluster.updateIps"]
+      - id: update-removes-cluster
+        versions: ["1.4"]
+        only: [cluster]
+        simulatedIn: []
+        effect: New settings of a service remove the clusters that the writing node does not know yet, with their instances, at the other nodes.
+        chaos: [{invariant: read-back, code: cluster-removed}]
+        workaround: Wait some seconds between the first registration in a cluster and an update of its service.
+        sources: [measured on 1.4.8, "the source of 1.4.8, Service.remvDeadClusters"]
       - id: quota-not-copied
         versions: [2.0..3.3.0-SNAPSHOT]
         only: [cluster, embedded-storage]

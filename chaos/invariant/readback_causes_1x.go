@@ -1,0 +1,59 @@
+package invariant
+
+import (
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/description"
+	"github.com/nacos-tck/nacos-tck/internal/description/readback"
+)
+
+// The reason codes of known defects that the invariant read-back shows only on Nacos 1.x.
+const (
+	// FailedUpdateStays means that only the node of a failed request shows its change.
+	FailedUpdateStays = "failed-update-stays"
+	// FailureAcknowledged means that a node has answered a change of metadata during a fault as a success, and has not stored it.
+	FailureAcknowledged = "failure-acknowledged"
+	// OutdatedAfterStart means that a node lacks naming data that was written while it was down.
+	OutdatedAfterStart = "outdated-after-start"
+	// HealthOfUpdate means that an updated persistent instance has another health after a restart.
+	HealthOfUpdate = "health-of-update"
+	// ClusterRemoved means that the nodes differ in a service whose settings were changed soon after a registration.
+	ClusterRemoved = "cluster-removed"
+)
+
+// causesOn1x come from the way in which Nacos 1.x keeps services in memory. On later lines, the same findings have other causes,
+// and must not get these names.
+var causesOn1x = []causeOfFinding{
+	{FailedUpdateStays, func(_ examination, f readback.Finding) bool {
+		changesMemoryFirst := endsWith(f, "update-service", "update-cluster", "update-partly", "update-metadata", "delete-metadata")
+		return changesMemoryFirst && f.HasWriteFailed && len(f.Differences) > 0 && slices.Contains(f.Suspects, f.Writer)
+	}},
+	{FailureAcknowledged, func(e examination, f readback.Finding) bool {
+		isDuringFault := !e.conditions().IsUndisturbed(f.WrittenAt, f.WrittenAt)
+		return endsWith(f, "update-metadata", "delete-metadata") && f.Item.IsPersistent && isDuringFault && slices.Contains(f.Suspects, f.Writer)
+	}},
+	{OutdatedAfterStart, func(e examination, f readback.Finding) bool {
+		// A starting node changes from the old Raft of Nacos to JRaft only some seconds after it has begun to answer.
+		const switchTime = 10 * time.Second
+
+		isOfSwitches := readback.OperationOf(f.Read) == "get-switches"
+		missesWrite := func(fault history.Fault, node int) bool {
+			written := f.WrittenAt - e.Offset
+			wasDown := fault.Start-time.Second <= written && written <= fault.End+switchTime
+			return restarts(fault, node) && fault.Kind != cluster.Erase && (wasDown || f.Write == "")
+		}
+
+		isOfRaft := isOfSwitches || (f.Item.Area == description.NamingArea && !f.Item.IsEphemeral)
+		return isOfRaft && f.Code != readback.NotShown && e.follows(f, missesWrite)
+	}},
+	{HealthOfUpdate, func(e examination, f readback.Finding) bool {
+		isOfHealth := differsOnlyIn(f, "healthy", "valid", "healthyInstanceCount")
+		return f.Item.IsPersistent && wrote(f, "update") && isOfHealth && e.hasRestartedAny(f)
+	}},
+	{ClusterRemoved, func(_ examination, f readback.Finding) bool {
+		return f.Item.IsEphemeral && wrote(f, "register") && wrote(f, "update-service") && f.Code != readback.NotShown
+	}},
+}
