@@ -52,6 +52,22 @@ func (c *client) stayAlive(ctx context.Context, aliveAt time.Time) {
 	c.isReadable = false
 }
 
+// repeatRegistration sends the last write of a reconnected client again and again, which must change no answer.
+//
+// Nacos can delete an operator's metadata a minute after a reconnection, without computing its lists again. The loss would then show
+// only with the next change of the service. Source: nacos 2.5.1 naming/core/v2/metadata/InstanceMetadataProcessor.java
+func (c *client) repeatRegistration(ctx context.Context, s testcase.Step) {
+	const period = 13 * time.Second
+
+	for poll.Sleep(ctx, period) {
+		open := c.connections.all()
+		if len(open) == 0 || isLost(open[0]) {
+			return
+		}
+		call(ctx, open[0], s.Route.Request(c.variablesOf(s)))
+	}
+}
+
 // sendHeartbeats reports whether the server has answered them all. It may not know an instance, because a later write has deleted it.
 func (c *client) sendHeartbeats(ctx context.Context) bool {
 	c.mu.Lock()

@@ -129,6 +129,10 @@ func (c *client) runPhase(ctx context.Context, phase Phase) (goesOn bool) {
 		if n == nil || !c.writeAndAwait(ctx, n, w, before) {
 			return false
 		}
+
+		if reconnects(w.Step) && w.isLast {
+			c.parent.running.Go(func() { c.repeatRegistration(ctx, w.Step) })
+		}
 	}
 	return true
 }

@@ -152,3 +152,9 @@ func TestWhatWasNotSeenIsUnknown(t *testing.T) {
 	unwritten := written{isUnacknowledged: true, answers: [3]string{"20=old", "20=old", "20=old"}}.evaluate(t, withoutFaults)
 	g.Expect(unwritten.HasComparedWrites).To(BeFalse())
 }
+
+func TestAResponseWithTheStatusZeroIsAnError(t *testing.T) {
+	_, digest, _ := new(read).examine(response{exchange: exchange{Err: `transport connection broken: malformed HTTP status code "0"`}})
+
+	NewWithT(t).Expect(digest).To(Equal(refused))
+}

@@ -8,6 +8,7 @@ import (
 	"hash/crc32"
 	"net/http"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -90,6 +91,10 @@ func (r *read) at(ctx context.Context, n *node) (digest string, answer response,
 
 // examine returns what must be the same at all nodes, and the body without secrets and without the data of other users.
 func (r *read) examine(answer response) (facts compare.Facts, digest, body string) {
+	// Nacos sends some errors with the status 0, which Go's client does not accept as a response.
+	if strings.Contains(answer.exchange.Err, "malformed HTTP status") {
+		return nil, refused, ""
+	}
 	if answer.IsMissing() || answer.Status == http.StatusServiceUnavailable {
 		return nil, "", ""
 	}
