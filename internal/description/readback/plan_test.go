@@ -105,6 +105,17 @@ func TestEachChangeComesWhenASnapshotTakesItUp(t *testing.T) {
 	})
 }
 
+func TestAClusterThatABetaHarmsGetsNoneInAnyState(t *testing.T) {
+	d := testcase.Deployment{MayLeaveData: true, Forbidden: map[string]string{string(harm.GrayRelease): "it harms"}}
+	eachPlan(t, d, func(g Gomega, p *planner, _ []*item) {
+		for _, c := range slices.Concat(p.writes, p.reads) {
+			for _, s := range c.Requests() {
+				g.Expect(s.Route.Name).NotTo(BeElementOf("publish-beta", "publish-tagged", "publish-gray"), c.ID())
+			}
+		}
+	})
+}
+
 func TestAClusterThatMustLastGetsOnlyWritesWithAnUndo(t *testing.T) {
 	d := testcase.Deployment{Forbidden: map[string]string{string(harm.GrayRelease): "it harms"}}
 	eachPlan(t, d, func(g Gomega, p *planner, items []*item) {

@@ -2,6 +2,7 @@ package testcase
 
 import (
 	"slices"
+	"sync"
 
 	"github.com/nacos-tck/nacos-tck/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
@@ -70,8 +71,14 @@ func (d *Deployment) HarmOf(step Step) string {
 	if overHTTP := d.Line.Steps[r.Name]; r.API == description.GRPC && overHTTP != nil {
 		r = overHTTP
 	}
-	return d.Forbidden[string(harm.WriteOf(api.Request{HTTPRequest: r.Request(step.With).HTTP()}))]
+
+	request := r.Request(someNames().And(step.With))
+	return d.Forbidden[string(harm.WriteOf(api.Request{HTTPRequest: request.HTTP()}))]
 }
+
+// someNames stand for the names of a case. Without them, a parameter such as betaIps={address} would be empty, and a harmful write
+// would look like an ordinary write.
+var someNames = sync.OnceValue(func() description.Variables { return NewNames("space", "secret") })
 
 // isHarmless reports whether a case may be sent to a server that outlasts the run.
 func (c *Case) isHarmless() bool {
