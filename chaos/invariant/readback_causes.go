@@ -79,7 +79,8 @@ var causesOfFindings = []causeOfFinding{
 		replaysWrite := func(fault history.Fault, node int) bool {
 			return f.WrittenAt-e.Offset <= fault.End && restarts(fault, node)
 		}
-		return f.Item.IsPersistent && isCreatedAgain && isRegistration && differsInPresence(f) && e.follows(f, replaysWrite)
+		hasTwoLogs := !e.is1x // for services and for instances
+		return hasTwoLogs && f.Item.IsPersistent && isCreatedAgain && isRegistration && differsInPresence(f) && e.follows(f, replaysWrite)
 	}},
 	{UndoneByLoad, func(e examination, f readback.Finding) bool {
 		// A node loads the data once, and that undoes only the writes of about one second.

@@ -186,7 +186,7 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 			},
 			not: edits{
 				anyItem, afterWrites("register"), afterWrites("delete-service", "create-service"), inHistory(faultOn(1)), inHistory(fault(cluster.Pause)),
-				differingIn("weight"), withCode(readback.NotShown), writtenAt(21),
+				differingIn("weight"), withCode(readback.NotShown), writtenAt(21), on1x,
 			},
 		},
 		UndoneByLoad: {
