@@ -50,7 +50,7 @@ func Causes() []string {
 		LoserServed, NotForwarded, HandoverGap, CopyNotRepaired, EmptyAfterStart, BecameEphemeral, UnhealthyAfterStart, NotNotified,
 		HiddenAfterStart, HiddenAfterErase, HiddenAfterSnapshot, MissingDuringChange,
 		SwitchesNotLoaded, ExpiredEarly, BatchNotCopied, ClusterMetadataNotCopied, QuotaNotCopied, TypeNotCached, RemovalNotLoaded,
-		TagReturns, LostInReplay, UndoneByLoad, LostAfterReconnection,
+		TagReturns, LostInReplay, UndoneByLoad, LostAfterReconnection, HistoryIDDiffers,
 		FailedUpdateStays, FailureAcknowledged, OutdatedAfterStart, HealthOfUpdate, ClusterRemoved,
 	}
 }

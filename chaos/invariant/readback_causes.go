@@ -25,6 +25,8 @@ const (
 	LostAfterReconnection = "lost-after-reconnection"
 	// QuotaNotCopied means that the nodes differ in a quota.
 	QuotaNotCopied = "quota-not-copied"
+	// HistoryIDDiffers means that a node does not find a row of history by the id that another node has listed.
+	HistoryIDDiffers = "history-id-differs"
 	// TypeNotCached means that a node serves an imported or cloned configuration with another type.
 	TypeNotCached = "type-not-cached"
 	// TagReturns means that the nodes differ in a release for a tag, after its configuration was deleted.
@@ -62,6 +64,9 @@ var causesOfFindings = []causeOfFinding{
 	}},
 	{QuotaNotCopied, func(_ examination, f readback.Finding) bool {
 		return slices.Contains([]string{"get-capacity", "get-group-capacity"}, readback.OperationOf(f.Read))
+	}},
+	{HistoryIDDiffers, func(_ examination, f readback.Finding) bool {
+		return readback.OperationOf(f.Read) == "get-history"
 	}},
 	{TypeNotCached, func(_ examination, f readback.Finding) bool {
 		isOfType := differsOnlyIn(f, "contentType", "header Config-Type", "header Content-Type")

@@ -161,7 +161,8 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 			given: edits{on1x, afterWrites("register", "update-service"), ephemeral},
 			not:   edits{on2x, afterWrites("register"), afterWrites("update-service"), anyItem, withCode(readback.NotShown)},
 		},
-		QuotaNotCopied: {given: edits{byRead("get-capacity")}, still: edits{byRead("get-group-capacity")}, not: edits{byRead("get-config")}},
+		HistoryIDDiffers: {given: edits{byRead("get-history")}, not: edits{byRead("list-history")}},
+		QuotaNotCopied:   {given: edits{byRead("get-capacity")}, still: edits{byRead("get-group-capacity")}, not: edits{byRead("get-config")}},
 		TypeNotCached: {
 			given: edits{byRead("get-config"), afterWrites("clone-config"), differingIn("contentType")},
 			not:   edits{byRead("search-configs"), afterWrites("publish"), differingIn("content")},

@@ -171,6 +171,15 @@ requirements:
         chaos: [{invariant: read-back, code: quota-not-copied}]
         workaround: Send the quota to each node, or use an external database.
         sources: [measured on 2.5.1 and 3.2.2, "the source of 2.5.1, where TenantCapacityPersistService writes past Raft"]
+      - id: history-id-differs
+        versions: [1.4..3.3.0-SNAPSHOT]
+        only: [cluster, embedded-storage]
+        fixUnknown: true
+        simulatedIn: []
+        effect: With embedded storage, each node numbers the rows of history itself. So a node may not find a row by the id that another node has listed.
+        chaos: [{invariant: read-back, code: history-id-differs}]
+        workaround: Read a row at the node that has listed it.
+        sources: [measured on 2.5.1, "the schema for Derby, where the column nid is generated"]
       - id: type-not-cached
         versions: [1.4..3.3.0-SNAPSHOT]
         only: [cluster, embedded-storage]
