@@ -103,9 +103,10 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 		r.ShowProgress("writing data and starting clients")
 	}
 
+	extras := r.leaveOutHarmfulSnapshot()
 	mover, _ := r.Cluster.(cluster.Mover)
 	options := workload.Options{
-		Nodes: r.Cluster.Nodes(), Mover: mover, Unsupported: r.Unsupported, Extras: r.extras(), SDK: r.SDK, Period: r.Period,
+		Nodes: r.Cluster.Nodes(), Mover: mover, Unsupported: r.Unsupported, Extras: extras, SDK: r.SDK, Period: r.Period,
 		Leaves1x: leaves1x && !r.PersistentWrites, PersistentWrites: r.PersistentWrites, ReadOnly: r.ReadOnly,
 		Sets: r.Upgrade == nil, Probes: !isUpgrade(r.scenario), LeavesData: r.clusters.removesAll() && !isUpgrade(r.scenario),
 		ShortSetUp: r.canReplace && len(r.crashes) > 0,

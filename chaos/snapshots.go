@@ -132,8 +132,9 @@ func (r *runner) obstacleToSnapshots() string {
 	return ""
 }
 
-// extras returns the further workloads of the scenario. Its snapshot is left out on the same clusters as a step with a snapshot.
-func (r *runner) extras() []workload.Extra {
+// leaveOutHarmfulSnapshot returns the further workloads of the scenario that may run. The workload with a snapshot is left out on the
+// same clusters as a step with a snapshot, and the recording says so.
+func (r *runner) leaveOutHarmfulSnapshot() []workload.Extra {
 	extras := r.scenario.Workload
 	if !slices.Contains(extras, workload.RaftSnapshot) || r.mayDamageCluster() {
 		return extras

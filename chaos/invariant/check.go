@@ -29,7 +29,7 @@ type examination struct {
 	*history.History
 	Limits
 	kinds []history.Kind
-	// findings are those of the read-back, while that invariant is checked.
+	// findings has all findings of the read-back, because the cause of one finding can depend on the others.
 	findings []readback.Finding
 }
 
@@ -133,7 +133,7 @@ func (e examination) faultWithoutEffect() *Result {
 		if f.Err != "" {
 			reason = fmt.Sprintf("the %s did not work: %s", f, f.Err)
 		}
-		return &Result{Verdict: reports.Inconclusive, Code: "not-exercised", Reason: reason}
+		return notExercised(reason)
 	}
 	return nil
 }

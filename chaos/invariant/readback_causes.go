@@ -37,14 +37,14 @@ const (
 	UndoneByLoad = "undone-by-load"
 )
 
-// causeOfFinding is a reason code with the findings that it explains.
-type causeOfFinding struct {
+// knownCause is a reason code with the findings that it explains.
+type knownCause struct {
 	code     string
 	explains func(examination, readback.Finding) bool
 }
 
 // causesOfFindings is in the order of precedence.
-var causesOfFindings = []causeOfFinding{
+var causesOfFindings = []knownCause{
 	{SwitchesNotLoaded, func(e examination, f readback.Finding) bool {
 		return readback.OperationOf(f.Read) == "get-switches" && e.hasLoadedSnapshot(f)
 	}},
@@ -62,11 +62,12 @@ var causesOfFindings = []causeOfFinding{
 		showsClusters := slices.Contains([]string{"get-service", "describe-service"}, readback.OperationOf(f.Read))
 		return showsClusters && wrote(f, "update-cluster") && differsOnlyIn(f, "metadata") && !slices.ContainsFunc(f.Differences, isOfService)
 	}},
-	{QuotaNotCopied, func(_ examination, f readback.Finding) bool {
-		return slices.Contains([]string{"get-capacity", "get-group-capacity"}, readback.OperationOf(f.Read))
+	{QuotaNotCopied, func(e examination, f readback.Finding) bool {
+		isOfQuota := slices.Contains([]string{"get-capacity", "get-group-capacity"}, readback.OperationOf(f.Read))
+		return isOfQuota && !e.isLostByWriter(f)
 	}},
-	{HistoryIDDiffers, func(_ examination, f readback.Finding) bool {
-		return readback.OperationOf(f.Read) == "get-history"
+	{HistoryIDDiffers, func(e examination, f readback.Finding) bool {
+		return readback.OperationOf(f.Read) == "get-history" && !e.isLostByWriter(f)
 	}},
 	{TypeNotCached, func(_ examination, f readback.Finding) bool {
 		isOfType := differsOnlyIn(f, "contentType", "header Config-Type", "header Content-Type")
@@ -181,6 +182,19 @@ func (e examination) follows(f readback.Finding, affects func(history.Fault, int
 
 func (e examination) hasLoadedSnapshot(f readback.Finding) bool {
 	return e.follows(f, e.RestartsAfterSnapshot) || e.follows(f, e.MissesSnapshot)
+}
+
+// isLostByWriter reports whether the node of a write lacks the written data, although that node has kept its database.
+// With embedded storage, a node builds its database anew at each start, and replaces it when it gets a snapshot.
+func (e examination) isLostByWriter(f readback.Finding) bool {
+	if f.Code == readback.Disagree || f.Node != f.Writer {
+		return false
+	}
+
+	replacesDatabase := func(fault history.Fault, node int) bool {
+		return node == f.Writer && (restarts(fault, node) || e.MissesSnapshot(fault, node))
+	}
+	return !e.follows(f, replacesDatabase)
 }
 
 // hasRestartedAny is for the results of health checks, which one node sends to all nodes.

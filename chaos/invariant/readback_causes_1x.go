@@ -20,13 +20,13 @@ const (
 	OutdatedAfterStart = "outdated-after-start"
 	// HealthOfUpdate means that an updated persistent instance has another health after a restart.
 	HealthOfUpdate = "health-of-update"
-	// ClusterRemoved means that the nodes differ in a service whose settings were changed soon after a registration.
+	// ClusterRemoved means that some nodes lack a cluster of a service whose settings were changed soon after a registration.
 	ClusterRemoved = "cluster-removed"
 )
 
 // causesOn1x come from the way in which Nacos 1.x keeps services in memory. On later lines, the same findings have other causes,
 // and must not get these names.
-var causesOn1x = []causeOfFinding{
+var causesOn1x = []knownCause{
 	{FailedUpdateStays, func(_ examination, f readback.Finding) bool {
 		changesMemoryFirst := endsWith(f, "update-service", "update-cluster", "update-partly", "update-metadata", "delete-metadata")
 		return changesMemoryFirst && f.HasWriteFailed && len(f.Differences) > 0 && slices.Contains(f.Suspects, f.Writer)
@@ -54,6 +54,7 @@ var causesOn1x = []causeOfFinding{
 		return f.Item.IsPersistent && wrote(f, "update") && isOfHealth && e.hasRestartedAny(f)
 	}},
 	{ClusterRemoved, func(_ examination, f readback.Finding) bool {
-		return f.Item.IsEphemeral && wrote(f, "register") && wrote(f, "update-service") && f.Code != readback.NotShown
+		lacksCluster := differsInPresence(f) || differsOnlyIn(f, "clusterCount", "ipCount", "healthyInstanceCount")
+		return f.Item.IsEphemeral && wrote(f, "register") && wrote(f, "update-service") && lacksCluster
 	}},
 }

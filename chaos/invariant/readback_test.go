@@ -89,6 +89,8 @@ func failedAt(node int) findingEdit {
 	})
 }
 
+func writtenBy(node int) findingEdit { return inFinding(func(f *readback.Finding) { f.Writer = node }) }
+
 func wrongFrom(second time.Duration) findingEdit {
 	return inFinding(func(f *readback.Finding) { f.From = logOffset + second*time.Second })
 }
@@ -159,10 +161,23 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		},
 		ClusterRemoved: {
 			given: edits{on1x, afterWrites("register", "update-service"), ephemeral},
-			not:   edits{on2x, afterWrites("register"), afterWrites("update-service"), anyItem, withCode(readback.NotShown)},
+			still: edits{differingIn("serviceList[a].clusterCount", "serviceList[a].ipCount")},
+			not: edits{
+				on2x, afterWrites("register"), afterWrites("update-service"), anyItem, withCode(readback.NotShown), differingIn("protectThreshold"),
+			},
 		},
-		HistoryIDDiffers: {given: edits{byRead("get-history")}, not: edits{byRead("list-history")}},
-		QuotaNotCopied:   {given: edits{byRead("get-capacity")}, still: edits{byRead("get-group-capacity")}, not: edits{byRead("get-config")}},
+		HistoryIDDiffers: {
+			given: edits{byRead("get-history"), inHistory(faultOn(1))},
+			not:   edits{byRead("list-history"), writtenBy(2)},
+		},
+		QuotaNotCopied: {
+			given: edits{byRead("get-capacity"), writtenBy(2), withCode(readback.NotKept)},
+			still: edits{byRead("get-group-capacity"), missedSnapshot, func(e *examination, f *readback.Finding) {
+				inHistory(faultOn(1))(e, f)
+				withCode(readback.Disagree)(e, f)
+			}},
+			not: edits{byRead("get-config"), inHistory(faultOn(1)), inHistory(fault(cluster.Pause)), wrongFrom(9)},
+		},
 		TypeNotCached: {
 			given: edits{byRead("get-config"), afterWrites("clone-config"), differingIn("contentType")},
 			not:   edits{byRead("search-configs"), afterWrites("publish"), differingIn("content")},

@@ -78,7 +78,9 @@ func TestThePlanOfAnotherServerIsIncluded(t *testing.T) {
 func TestTheConclusion(t *testing.T) {
 	open := findingAt(1, finding.Problem, "a", "")
 
-	solvable, withEdits, derby := open, open, open
+	solvable := open
+	withEdits := open
+	derby := open
 	solvable.IsSolvedByRunbook = true
 	withEdits.hasEdits = true
 	derby.ID = "derby"

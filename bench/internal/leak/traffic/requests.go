@@ -20,7 +20,7 @@ type item struct {
 	api    *api.Version
 	// first is the number of the first item of this kind and round, and index counts from there. No number is used twice.
 	first, index int
-	// variables are those of a described kind. The answers to its steps add the ids that later steps need.
+	// variables fills the requests of a described kind. The answers to its steps add the ids that later steps need.
 	variables description.Variables
 }
 
