@@ -23,7 +23,7 @@ const (
 	CopyNotRepaired = "copy-not-repaired"
 	// EmptyAfterStart means that a node has served an empty list while it recovered from its start.
 	EmptyAfterStart = "empty-after-start"
-	// BecameEphemeral means that a node has refused persistent instances after a restart, because it took their service for ephemeral.
+	// BecameEphemeral means that a node which has restarted or caught up takes a persistent service for ephemeral.
 	BecameEphemeral = "became-ephemeral"
 	// UnhealthyAfterStart means that an instance without health checks has turned unhealthy after a node had started.
 	UnhealthyAfterStart = "unhealthy-after-start"

@@ -31,7 +31,7 @@ const (
 	TypeNotCached = "type-not-cached"
 	// TagReturns means that the nodes differ in a release for a tag, after its configuration was deleted.
 	TagReturns = "tag-returns"
-	// LostInReplay means that a node which has restarted lacks a persistent service that was deleted and then created again.
+	// LostInReplay means that a node which has restarted or caught up lacks a persistent service that was deleted and then created again.
 	LostInReplay = "lost-in-replay"
 	// UndoneByLoad means that a change of an ephemeral instance was lost soon after all nodes had started.
 	UndoneByLoad = "undone-by-load"
@@ -83,7 +83,7 @@ var causesOfFindings = []knownCause{
 		isCreatedAgain := f.MayBeCreatedAgain || wrote(f, "delete-service")
 		isRegistration := endsWith(f, "register", "register-persistent")
 		replaysWrite := func(fault history.Fault, node int) bool {
-			return f.WrittenAt-e.Offset <= fault.End && restarts(fault, node)
+			return f.WrittenAt-e.Offset <= fault.End && e.replaysLogs(f, fault, node)
 		}
 		hasTwoLogs := !e.is1x // for services and for instances
 		return hasTwoLogs && f.Item.IsPersistent && isCreatedAgain && isRegistration && differsInPresence(f) && e.follows(f, replaysWrite)
@@ -111,7 +111,8 @@ var causesOfFindings = []knownCause{
 		return wrote(f, "set-health") && differsOnlyIn(f, "healthy", "valid", "healthyInstanceCount") && e.hasRestartedAny(f)
 	}},
 	{BecameEphemeral, func(e examination, f readback.Finding) bool {
-		return f.Item.IsPersistent && differsOnlyIn(f, "ephemeral") && e.follows(f, restarts)
+		replaysItem := func(fault history.Fault, node int) bool { return e.replaysLogs(f, fault, node) }
+		return f.Item.IsPersistent && differsOnlyIn(f, "ephemeral") && e.follows(f, replaysItem)
 	}},
 	{HiddenAfterErase, func(e examination, f readback.Finding) bool {
 		erases := func(fault history.Fault, node int) bool { return fault.Kind == cluster.Erase && fault.Has(node) }
@@ -170,6 +171,16 @@ func isServedFromCache(f readback.Finding) bool {
 }
 
 func restarts(f history.Fault, node int) bool { return f.Kind.EndsNodes() && f.Has(node) }
+
+// replaysLogs reports whether a node may get several writes of an item at once, because of a fault.
+//
+// Nacos has separate Raft logs for services, for persistent instances and for the metadata of instances. A node applies those logs side
+// by side, so it can apply the writes in another order than they were made. After a restart, that holds for all earlier writes.
+// A node that was paused or cut off only catches up on the writes that it has missed.
+func (e examination) replaysLogs(f readback.Finding, fault history.Fault, node int) bool {
+	fallsBehind := (fault.Kind == cluster.Pause || fault.Kind.OfNetwork()) && fault.Has(node)
+	return restarts(fault, node) || (fallsBehind && fault.Start <= f.WrittenAt-e.Offset)
+}
 
 // follows reports whether the wrong answers have begun after a fault that has affected their node in some way. No fault explains
 // a write that has come after the time for recovery.

@@ -70,6 +70,14 @@ func writtenAt(second time.Duration) findingEdit {
 	return inFinding(func(f *readback.Finding) { f.WrittenAt = logOffset + second*time.Second })
 }
 
+// writtenDuring moves the write to the start of the fault.
+func writtenDuring(edits ...edit) findingEdit {
+	return func(e *examination, f *readback.Finding) {
+		inHistory(edits...)(e, f)
+		writtenAt(10)(e, f)
+	}
+}
+
 // withEarlierLoss adds a finding of the same kind, for a write some seconds earlier.
 func withEarlierLoss(seconds time.Duration) findingEdit {
 	return func(e *examination, f *readback.Finding) {
@@ -193,7 +201,7 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		LostInReplay: {
 			given: edits{afterWrites("delete-service", "register"), persistent},
 			still: edits{
-				writtenAt(20),
+				writtenAt(20), writtenDuring(fault(cluster.Partition)),
 				inFinding(func(f *readback.Finding) { f.Differences = []compare.Difference{{Kind: compare.OtherEntries}} }),
 				inFinding(func(f *readback.Finding) {
 					f.Item.Writes = []string{"register"}
@@ -229,7 +237,11 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		},
 		BecameEphemeral: {
 			given: edits{persistent, differingIn("ephemeral")},
-			not:   edits{anyItem, differingIn("weight"), inHistory(faultOn(1)), inHistory(fault(cluster.Pause))},
+			still: edits{writtenDuring(fault(cluster.Pause)), writtenDuring(fault(cluster.Partition))},
+			not: edits{
+				anyItem, differingIn("weight"), inHistory(faultOn(1)), inHistory(fault(cluster.Pause)),
+				writtenDuring(fault(cluster.Partition), faultOn(1)), writtenDuring(fault(cluster.Reset)),
+			},
 		},
 		HiddenAfterErase: {
 			given: edits{inHistory(fault(cluster.Erase)), ofItem(readback.Item{Area: description.NamingArea})},

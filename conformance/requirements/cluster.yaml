@@ -205,8 +205,8 @@ requirements:
         fixUnknown: true
         simulatedIn: []
         effect: >-
-          If a persistent service was deleted or has expired, and an instance then creates it again, a node that restarts can lack
-          that service. The node replays the deletion and the registration from two Raft logs, in any order.
+          If a persistent service was deleted or has expired, and an instance then creates it again, a node that restarts or catches up
+          can lack that service. The node replays the deletion and the registration from two Raft logs, in any order.
         chaos: [{invariant: read-back, code: lost-in-replay}]
         workaround: Register the instance again.
         sources: [measured on 2.5.1, "the source of 2.5.1, ServiceMetadataProcessor.deleteServiceMetadata"]
@@ -373,8 +373,8 @@ requirements:
         fixUnknown: true
         simulatedIn: []
         effect: >-
-          After an update of a persistent service, a node that restarts can take the service for ephemeral, and then refuses its
-          persistent instances. It depends on which of two Raft logs the node replays first.
+          After an update of a persistent service or its instances, a node that restarts or catches up can take the service for ephemeral.
+          That node then refuses persistent instances of the service. It depends on which Raft log the node replays first.
         chaos: [{invariant: availability, code: became-ephemeral}, {invariant: read-back, code: became-ephemeral}]
         workaround: Restart the node that refuses persistent instances once more.
         sources: ["nacos 2.5.1 naming/core/v2/metadata/ServiceMetadataProcessor.java:127", measured on 2.5.1 and 3.2.2]
