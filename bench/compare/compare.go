@@ -2,6 +2,7 @@ package compare
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/bench/internal/identity"
 	"github.com/nacos-tck/nacos-tck/bench/result"
@@ -57,6 +58,11 @@ func (c Comparison) WithLosses(losses ...string) Comparison {
 
 	c.losses = slices.Concat(c.losses, losses)
 	return c.withDoubtsAsNotes()
+}
+
+// Losses returns the sentences of WithLosses. Leaks are not among them, because a leak has a figure.
+func (c Comparison) Losses() []string {
+	return slices.DeleteFunc(slices.Clone(c.losses), func(loss string) bool { return strings.HasPrefix(loss, leaksName+": ") })
 }
 
 // WithDoubts returns the comparison with further reasons against a pass. For a server that is worse, they are only notes.

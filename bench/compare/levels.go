@@ -29,13 +29,21 @@ const StartsToConfirm = 3
 
 // Start compares the times until the servers were ready. The fastest start of the new server must clearly exceed the slowest start of
 // the old server. Neither list may be empty.
+//
+// The old server starts first, so its first start may have filled caches for both servers. That start sets the limit only if it is the only one.
 func (r Rules) Start(before, after []time.Duration) Level {
 	const (
 		leastShare    = 0.5
 		marginSeconds = 5
 	)
+
+	slowest := before[0]
+	if len(before) > 1 {
+		slowest = slices.Max(before[1:])
+	}
+
 	l := Level{Name: "Time until the server is ready in s", Old: slices.Min(before).Seconds(), New: slices.Min(after).Seconds()}
-	return r.withLimit(l, leastShare, func(share float64) float64 { return (1+share)*slices.Max(before).Seconds() + marginSeconds })
+	return r.withLimit(l, leastShare, func(share float64) float64 { return (1+share)*slowest.Seconds() + marginSeconds })
 }
 
 // LiveHeap compares what two JVMs keep outside their pools, in MiB.

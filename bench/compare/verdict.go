@@ -62,7 +62,7 @@ func (t trial) compare(doubts []string) Comparison {
 	}
 
 	aboutFigures, lacksTime := t.doubtsAboutFigures(c.Figures)
-	c.Doubts = slices.Concat(doubts, aboutFigures)
+	c.Doubts = slices.Concat(doubts, aboutFigures, t.doubtsAboutLogs())
 	c.lacksTime = lacksTime
 	return c
 }

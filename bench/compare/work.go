@@ -154,7 +154,35 @@ func (t trial) compareWork(d definition) (f Figure, known bool) {
 	if f.Verdict == Worse {
 		f.file = t.fileThatExplains(change.mean, before, after)
 	}
-	return f, true
+
+	// The turns that were counted can show more work, but cannot rule it out.
+	isWhole := countUnknown(t.before, d.work)+countUnknown(t.after, d.work) == 0
+	return f, isWhole || f.Verdict == Worse || f.probablyWorse
+}
+
+// countUnknown returns the number of turns or tests in which a count has failed.
+func countUnknown(runs []*result.Run, k result.WorkKind) (count int) {
+	for _, run := range runs {
+		if amountOf(run, k).Unknown != "" {
+			count++
+		}
+	}
+	return count
+}
+
+// doubtsAboutLogs is for a new server that rotates its logs far more often. The bytes of such turns are unknown, and may be most of its log.
+// Equal servers rotate equally often, but not in the same turns.
+func (t trial) doubtsAboutLogs() []string {
+	const usualTurns = 2
+
+	before := countUnknown(t.before, result.LogBytes)
+	after := countUnknown(t.after, result.LogBytes)
+	if t.design != paired || after <= 2*before+usualTurns {
+		return nil
+	}
+
+	const doubt = "the new server may write more log: it has opened, closed or rotated a log in %d turns, the old server in %d"
+	return []string{fmt.Sprintf(doubt, after, before)}
 }
 
 // HasUnexplainedWork reports whether the new server has done far more work in total, although most of its turns do not show that.
@@ -186,13 +214,13 @@ func (t trial) notesAboutWork() (notes []string) {
 	return notes
 }
 
-// whyNotCompared returns "" for work that both servers have, or neither server.
+// whyNotCompared returns "" for work that has a figure, and for work that neither server has.
 func (t trial) whyNotCompared(k result.WorkKind) (reason string) {
 	before, after := t.amountsOf(k)
 	if t.mayCountOtherLogs(before, after) {
 		return "one version of nacos-tck may have counted them only in part: measure the old server again"
 	}
-	if len(before) > 0 && len(after) > 0 {
+	if _, hasFigure := t.compareWork(definition{work: k}); hasFigure {
 		return ""
 	}
 

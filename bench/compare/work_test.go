@@ -105,6 +105,34 @@ func TestTheTotalsShowWorkInBursts(t *testing.T) {
 	}
 }
 
+func TestLogsThatWereCountedInPartAreNotCompared(t *testing.T) {
+	rotating := func(perRequest float64, rotations int) []*result.Run {
+		turns := turnsDoing(result.LogBytes, steady(perRequest))
+		for _, turn := range turns[:rotations] {
+			turn.Work[result.LogBytes] = result.Amount{Unknown: "a log was rotated"}
+		}
+		return turns
+	}
+
+	for name, c := range map[string]struct {
+		before, after []*result.Run
+		outcome       compare.Outcome
+		says          string
+	}{
+		"one rotation":       {rotating(1000, 0), rotating(1000, 1), compare.Same, "not compared: bytes written to logs: a log was rotated"},
+		"equal rotations":    {rotating(1000, 4), rotating(1000, 5), compare.Same, "not compared"},
+		"far more rotations": {rotating(1000, 1), rotating(1000, 5), compare.Unresolved, "in 5 turns, the old server in 1"},
+		"more in the others": {rotating(1000, 1), rotating(9000, 1), compare.Worse, "Bytes written to logs"},
+	} {
+		found := compare.InTurns(c.before, c.after).Comparison
+
+		g := NewWithT(t)
+		g.Expect(found.Outcome()).To(Equal(c.outcome), name)
+		g.Expect(found.Reasons()).To(ContainElement(ContainSubstring(c.says)), name)
+		g.Expect(found.Reasons()).NotTo(ContainElement(ContainSubstring("not clearly worse, per request")), name)
+	}
+}
+
 func TestWorkOfSeparateTests(t *testing.T) {
 	allocating := func(total, uncertainty float64, requests int64) result.Work {
 		return result.Work{result.AllocatedBytes: {Total: total, Uncertainty: uncertainty, Requests: requests, Seconds: 30}}

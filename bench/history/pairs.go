@@ -33,6 +33,7 @@ type Pair struct {
 	Environment result.Environment `json:"environment"`
 	Outcome     compare.Outcome    `json:"outcome"`
 	Reasons     []string           `json:"reasons"`
+	Losses      []string           `json:"losses,omitempty"`
 	Figures     []PairFigure       `json:"figures"`
 }
 
@@ -210,12 +211,19 @@ func (s pairSeries) findingsOf(index int) (all []Finding) {
 	}
 
 	// The old server of a pair need not be the commit of the pair before it, so Before stays empty.
-	finding := Finding{Outcome: compare.Worse, Since: p.point(), Index: index}
+	ofVerdict := Finding{Figure: "the verdict", Outcome: compare.Worse, Since: p.point(), Index: index}
+	for _, loss := range p.Losses {
+		finding := ofVerdict
+		finding.Reason = loss
+		all = append(all, finding)
+	}
+
 	for _, f := range p.Figures {
 		if f.Outcome != compare.Worse {
 			continue
 		}
 
+		finding := ofVerdict
 		finding.Figure = p.nameOf(f)
 		finding.Old = f.Old
 		finding.New = f.New
@@ -223,14 +231,14 @@ func (s pairSeries) findingsOf(index int) (all []Finding) {
 		all = append(all, finding)
 	}
 
-	if len(all) == 0 && len(p.Reasons) > 0 { // the server has lost an API or an operation
-		finding.Reason = p.Reasons[0]
+	if len(all) > 0 {
+		return all
 	}
-	if len(all) == 0 {
-		finding.Figure = "the verdict"
-		return []Finding{finding}
+
+	if len(p.Reasons) > 0 { // results up to 0.8.0 have their losses only there
+		ofVerdict.Reason = p.Reasons[0]
 	}
-	return all
+	return []Finding{ofVerdict}
 }
 
 // hasRecovered reports whether the latest pair has a figure at its old value again, on an equal machine. That the latest pair passes

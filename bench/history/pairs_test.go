@@ -22,6 +22,8 @@ func TestARegressionOfAPairStaysOpen(t *testing.T) {
 	same := pairOf(100, 100, compare.Same)
 	worse := pairOf(100, 150, compare.Worse)
 	loss := &Pair{Schema: 1, Scenario: "all", Outcome: compare.Worse, Reasons: []string{"it has no gRPC"}}
+	worseWithLoss := pairOf(100, 150, compare.Worse)
+	worseWithLoss.Losses = loss.Reasons
 	start := time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
 
 	for name, c := range map[string]struct {
@@ -37,6 +39,7 @@ func TestARegressionOfAPairStaysOpen(t *testing.T) {
 		"accepted":            {pairs: []*Pair{worse, pairOf(150, 150, compare.Same)}, accepted: start, outcome: compare.Same, says: "accepted"},
 		"after an acceptance": {pairs: []*Pair{worse, pairOf(150, 200, compare.Worse)}, accepted: start, outcome: compare.Worse, says: "since c1"},
 		"a lost API":          {pairs: []*Pair{loss, same}, outcome: compare.Worse, says: "it has no gRPC"},
+		"a loss and recovery": {pairs: []*Pair{worseWithLoss, pairOf(150, 101, compare.Better)}, outcome: compare.Worse, says: "it has no gRPC"},
 		"unresolved":          {pairs: []*Pair{same, pairOf(100, 104, compare.Unresolved)}, outcome: compare.Unresolved, says: "unknown"},
 	} {
 		g := NewWithT(t)

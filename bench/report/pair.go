@@ -104,6 +104,7 @@ type pairFile struct {
 	Environment     result.Environment `json:"environment"`
 	Outcome         compare.Outcome    `json:"outcome"`
 	Reasons         []string           `json:"reasons"`
+	Losses          []string           `json:"losses,omitempty"`
 	Thresholds      []result.Threshold `json:"thresholds,omitempty"`
 	CleanupFailures []string           `json:"cleanupFailures,omitempty"`
 	Figures         []pairFigure       `json:"figures"`
@@ -131,7 +132,7 @@ func (p Pair) writeJSON(w io.Writer) error {
 	file := pairFile{
 		Schema: result.Schema, Tool: p.Tool, Scenario: p.Scenario, Start: p.Start, Old: p.Old, New: p.New, Environment: p.Environment,
 		Outcome: s.Comparison.Outcome(), Reasons: s.Comparison.Reasons(), Thresholds: s.Thresholds, CleanupFailures: s.CleanupFailures,
-		Figures: []pairFigure{},
+		Losses: s.Comparison.Losses(), Figures: []pairFigure{},
 	}
 
 	for _, row := range s.Comparison.Rows() {

@@ -174,6 +174,29 @@ func TestTheLiveHeapIsJudgedAfterTheCleanUp(t *testing.T) {
 	}
 }
 
+func TestAHeapThatIsTooLargeForADumpPassesOnlyIfItHasNotGrown(t *testing.T) {
+	passed := compare.Comparison{Figures: []compare.Figure{{Verdict: compare.Same}}}
+
+	for _, c := range []struct {
+		kilobytes [2]float64
+		outcome   compare.Outcome
+		says      string
+	}{
+		{[2]float64{60_000, 520_000}, compare.Unresolved, "from 57 to 496 MiB with its pooled buffers"},
+		{[2]float64{490_000, 520_000}, compare.Same, "not compared: the live heap: too large"},
+		{[2]float64{520_000, 60_000}, compare.Same, "not compared"},
+		{[2]float64{}, compare.Same, "not compared"},
+	} {
+		counted := readings{{liveHeap: c.kilobytes[0]}, {liveHeap: c.kilobytes[1]}}
+
+		found := withoutDumps(passed, compare.Rules{}, counted, errors.New("too large"))
+
+		g := NewWithT(t)
+		g.Expect(found.Outcome()).To(Equal(c.outcome), c.says)
+		g.Expect(found.Reasons()).To(ContainElement(ContainSubstring(c.says)))
+	}
+}
+
 func TestAnOldReleaseNeedsNoReasonToRefuse(t *testing.T) {
 	for version, isQuoted := range map[string]bool{"2.5.1": false, "3.2.2": true, "": true} {
 		var lines []string

@@ -1,8 +1,10 @@
 package leak
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
@@ -31,20 +33,45 @@ func CompareLiveHeaps(ctx context.Context, c compare.Comparison, rules compare.R
 		}
 	}
 
+	var counted readings
 	level, err := judgeLiveHeaps(ctx, rules, func(ctx context.Context) (censuses, error) {
-		if err := onBoth(func(side int) error { return keepHistogram(ctx, sources[side], out, side) }).first(); err != nil {
+		var now readings
+		errs := onBoth(func(side int) (err error) {
+			now[side], err = keepHistogram(ctx, sources[side], out, side)
+			return err
+		})
+		if errs.first() != nil {
+			return censuses{}, errs.first()
+		}
+
+		counted = now
+		if err := cmp.Or(now[oldSide].checkSizeOfDump(), now[newSide].checkSizeOfDump()); err != nil {
 			return censuses{}, err
 		}
 		return takeCensuses(ctx, sources)
 	})
 	if err != nil {
-		return c.WithNotes(notCompared("the live heap", err.Error()))
+		return withoutDumps(c, rules, counted, err)
 	}
 	return c.WithLevel(level)
 }
 
-// keepHistogram returns an error for a heap that is too large for a dump.
-func keepHistogram(ctx context.Context, source fixtures.Source, out string, side int) error {
+// withoutDumps keeps the new server from passing if its histogram shows a larger heap. Histograms include the pools, in which two equal
+// servers can differ, so they cannot make a server worse.
+func withoutDumps(c compare.Comparison, rules compare.Rules, counted readings, reason error) compare.Comparison {
+	const kilobyte = 1000
+
+	withPools := rules.LiveHeap(counted[oldSide][liveHeap]*kilobyte/mebibyte, counted[newSide][liveHeap]*kilobyte/mebibyte)
+	if !withPools.Exceeds() {
+		return c.WithNotes(notCompared("the live heap", reason.Error()))
+	}
+
+	const doubt = "the live heap has grown from %.0f to %.0f MiB with its pooled buffers, and cannot be compared without them: %s"
+	return c.WithDoubts(fmt.Sprintf(doubt, withPools.Old, withPools.New, reason))
+}
+
+// keepHistogram returns the objects of a server by class.
+func keepHistogram(ctx context.Context, source fixtures.Source, out string, side int) (reading, error) {
 	var text strings.Builder
 	command := histogramCommand
 	command.parse = func(r reading, output string) error {
@@ -54,15 +81,13 @@ func keepHistogram(ctx context.Context, source fixtures.Source, out string, side
 
 	all := reading{}
 	if err := all.addJVMs(ctx, source, command); err != nil {
-		return err
+		return nil, err
 	}
 
-	if out != "" {
-		if err := writeFile(filepath.Join(out, []string{"a", "b"}[side], histogramFile), text.String()); err != nil {
-			return err
-		}
+	if out == "" {
+		return all, nil
 	}
-	return all.checkSizeOfDump()
+	return all, writeFile(filepath.Join(out, []string{"a", "b"}[side], histogramFile), text.String())
 }
 
 func (r reading) checkSizeOfDump() error {

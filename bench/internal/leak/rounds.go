@@ -35,7 +35,7 @@ func (s *Search) send(ctx context.Context, k traffic.Kind, count int) failures {
 
 // sendFirstRound begins with a few items of each kind, which load the classes and show what the servers support.
 func (s *Search) sendFirstRound(ctx context.Context, kinds []traffic.Kind) (err error) {
-	kinds = s.sendSupported(ctx, kinds, trial)
+	kinds = traffic.ShareItems(s.sendSupported(ctx, kinds, trial))
 	if s.first.from, err = s.read(ctx); err != nil {
 		return err
 	}

@@ -35,7 +35,7 @@ type thread struct {
 	// allocated is in bytes. The JVM rounds it down to a multiple of unit, so this is the middle of the possible values.
 	allocated, unit       float64
 	cpuMillis, ageSeconds float64
-	// cleansUp is true for a thread whose bytes do not count.
+	// cleansUp is true for a thread that may have removed empty services.
 	cleansUp bool
 }
 
@@ -50,6 +50,8 @@ var threadLine = regexp.MustCompile(
 const (
 	cleanUpTimer = "com.alibaba.nacos.naming.remote-connection-manager"
 	commonPool   = "ForkJoinPool.commonPool-worker"
+	// largestCleanUp is ample for that burst on three nodes. Further bytes of those threads come from other work, so they count.
+	largestCleanUp = 256 << 20
 )
 
 // Finish gives the last test or turn the bytes that were allocated since Start. They are read only twice, because each reading starts jcmd
@@ -156,18 +158,21 @@ func (r threadReading) allocatedSince(before threadReading) result.Amount {
 	amount := result.Amount{Seconds: r.at.Sub(before.at).Seconds()}
 
 	roundingVariance := 0.0
+	ofCleanUp := 0.0
 	for id, now := range r.threads {
+		old := before.threads[id]
 		if now.cleansUp {
+			ofCleanUp += max(0, now.allocated-old.allocated)
 			continue
 		}
 
-		old := before.threads[id]
 		amount.Total += max(0, now.allocated-old.allocated)
 		if now.cpuMillis != old.cpuMillis {
 			roundingVariance += (now.unit*now.unit + old.unit*old.unit) / 12 // of two uniform distributions
 		}
 	}
 
+	amount.Total += max(0, ofCleanUp-largestCleanUp)
 	amount.Uncertainty = math.Hypot(math.Sqrt(roundingVariance), r.lostSince(before))
 	return amount
 }

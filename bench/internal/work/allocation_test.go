@@ -71,17 +71,18 @@ func TestAThreadCountsWhileItCarriesAVirtualThread(t *testing.T) {
 }
 
 func TestTheCleanUpOfNacosDoesNotCount(t *testing.T) {
-	totalWith := func(names ...string) float64 {
+	totalWith := func(bytes int64, names ...string) float64 {
 		dump := lineOf(1, 100)
 		for i, name := range names {
-			dump += strings.Replace(lineOf(2+i, 1000), "pool", name, 1)
+			dump += strings.Replace(lineOf(2+i, bytes), "pool", name, 1)
 		}
 		return parseThreads(dump, time.Unix(10, 0)).allocatedSince(threadReading{}).Total
 	}
 	g := NewWithT(t)
 
-	g.Expect(totalWith(cleanUpTimer+".0", commonPool+"-1")).To(Equal(100.0))
-	g.Expect(totalWith(commonPool+"-1")).To(Equal(1100.0), "another server")
+	g.Expect(totalWith(1000, cleanUpTimer+".0", commonPool+"-1")).To(Equal(100.0))
+	g.Expect(totalWith(largestCleanUp, cleanUpTimer+".0", commonPool+"-1")).To(BeNumerically("~", largestCleanUp, 1<<21), "other work")
+	g.Expect(totalWith(1000, commonPool+"-1")).To(Equal(1100.0), "another server")
 }
 
 func TestACountIsNotWholeIfThreadsTookMuchOfIt(t *testing.T) {

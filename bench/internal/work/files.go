@@ -19,7 +19,8 @@ var errOtherLogs = errors.New("the server has opened, closed or rotated a log me
 var dateOrNumber = regexp.MustCompile(`\d+(-\d+)*`)
 
 // nameOfLog needs a letter, because the files of RocksDB and LevelDB with names such as 000004.log have data.
-var nameOfLog = regexp.MustCompile(`\pL.*\.(log|out)$`)
+// A date or a number may follow the extension.
+var nameOfLog = regexp.MustCompile(`\pL.*\.(log|out)([._-]\d[\d._-]*)?$`)
 
 // logs are files by their path.
 type logs map[string]log

@@ -81,6 +81,15 @@ func TestCountsOfTurns(t *testing.T) {
 	g.Expect(turn()[result.Rows].Unknown).To(ContainSubstring("restart"))
 }
 
+func TestTheNamesOfLogs(t *testing.T) {
+	for name, isLog := range map[string]bool{
+		"server.log": true, "start.out": true, "server.log.2027-01-04": true, "server.log-20270104": true, "nacos.log.2027-01-04.0": true,
+		"000004.log": false, "000004.log.1": false, "server.log.gz": false, "catalog": false,
+	} {
+		NewWithT(t).Expect(nameOfLog.MatchString(name)).To(Equal(isLog), name)
+	}
+}
+
 func TestNoWorkIsZeroOnlyWhereItCanBeCounted(t *testing.T) {
 	workOfSleep := func(directory string, output io.Writer) result.Work {
 		process := exec.CommandContext(t.Context(), "sleep", "600")

@@ -207,5 +207,5 @@ func Kinds() (kinds []Kind) {
 			kinds = append(kinds, Kind{Item: r.item, Count: r.count, over: w.over, leaving: w.leaving, row: &table[i]})
 		}
 	}
-	return kinds
+	return ShareItems(kinds)
 }

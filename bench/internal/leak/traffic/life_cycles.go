@@ -113,26 +113,44 @@ func unchangedLifeCycles(t description.ItemType) (all []lifeCycle) {
 	return slices.DeleteFunc(all, func(l lifeCycle) bool { return !l.isPossible() })
 }
 
-// countWhenChanged returns the number of items for a life cycle with a change.
+// ShareItems returns the kinds with their numbers of items, for a round that has only these kinds.
 //
 // A leak shows only if enough items of a round have it, but so many items for each of over a hundred combinations would take too long.
 // So the combinations share those items if they have the same change, and leave in the same manner: deleted, disconnected or expired.
 // A server keeps the ephemeral items of HTTP and of gRPC apart, so those do not share.
-func countWhenChanged(l lifeCycle, unchanged []lifeCycle) int {
-	sharing := 0
-	for _, other := range unchanged {
-		hasSameClient := !l.isEphemeral() || other.creation[0].over == l.creation[0].over
-		if other.leaving == l.leaving && hasSameClient {
-			sharing++
+func ShareItems(kinds []Kind) []Kind {
+	type group struct {
+		item, change string
+		leaving      leaving
+		client       transport
+	}
+
+	members := map[group][]int{}
+	for i, k := range kinds {
+		l := k.row.described
+		if l == nil || len(l.change) == 0 {
+			continue
+		}
+
+		g := group{item: k.Item, change: l.ways[1], leaving: l.leaving}
+		if l.isEphemeral() {
+			g.client = l.creation[0].over
+		}
+		members[g] = append(members[g], i)
+	}
+
+	shared := slices.Clone(kinds)
+	for _, indexes := range members {
+		for _, i := range indexes {
+			shared[i].Count = (few + len(indexes) - 1) / len(indexes)
 		}
 	}
-	return (few + sharing - 1) / sharing
+	return shared
 }
 
 func rowsOf(t description.ItemType) (rows []row) {
-	unchanged := unchangedLifeCycles(t)
-	for _, l := range unchanged {
-		rows = append(rows, l.row(t.Name, few))
+	for _, l := range unchangedLifeCycles(t) {
+		rows = append(rows, l.row(t.Name))
 
 		for _, change := range slices.Sorted(maps.Keys(t.Changes)) {
 			changed := l
@@ -140,7 +158,7 @@ func rowsOf(t description.ItemType) (rows []row) {
 			changed.change = parseSteps(t.Changes[change])
 
 			if changed.isPossible() {
-				rows = append(rows, changed.row(t.Name, countWhenChanged(l, unchanged)))
+				rows = append(rows, changed.row(t.Name))
 			}
 		}
 	}
@@ -157,7 +175,7 @@ func describedRows() (rows []row) {
 	return rows
 }
 
-func (l lifeCycle) row(item string, count int) row {
+func (l lifeCycle) row(item string) row {
 	area := l.creation[0].Area.Name
 
 	// The transport of a row says which connection its items get.
@@ -168,7 +186,7 @@ func (l lifeCycle) row(item string, count int) row {
 
 	create, remove := l.actions()
 	return row{
-		item: item, count: count, ways: []way{{over, l.leaving}}, described: &l, create: create, remove: remove,
+		item: item, count: few, ways: []way{{over, l.leaving}}, described: &l, create: create, remove: remove,
 		needsDisposable: !l.isHarmless(), needsLogin: area == description.AuthArea,
 		isSerial: area == description.AuthArea || area == description.NamespaceArea,
 	}

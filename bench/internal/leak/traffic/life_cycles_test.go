@@ -1,6 +1,7 @@
 package traffic
 
 import (
+	"math/rand/v2"
 	"slices"
 	"testing"
 
@@ -44,6 +45,22 @@ func TestEachChangeHasEnoughItemsForALeakInEachMannerOfLeaving(t *testing.T) {
 
 	g.Expect(items).To(HaveEach(BeNumerically(">=", few)))
 	g.Expect(items[[3]string{"instance", "updated", "expired"}]).To(Equal(2*few), "for HTTP and for gRPC")
+}
+
+func TestTheKindsThatAServerAcceptsShareAllItems(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	described := describedKinds()
+
+	for range 50 {
+		accepted := slices.DeleteFunc(slices.Clone(described), func(Kind) bool { return random.IntN(2) == 0 })
+
+		items := map[[3]string]int{}
+		for _, k := range ShareItems(accepted) {
+			items[[3]string{k.Item, k.Ways()[1], string(k.leaving)}] += k.Count
+		}
+
+		NewWithT(t).Expect(items).To(HaveEach(BeNumerically(">=", few)))
+	}
 }
 
 func TestARunningServerGetsOnlyWhatApplicationsSend(t *testing.T) {

@@ -46,12 +46,19 @@ func (s *starts) addTo(ctx context.Context, c compare.Comparison, rules compare.
 
 	notify("the new server has started more slowly, so both servers start again")
 	errStop := s.stop()
-	if err := s.repeat(ctx, rules); err != nil {
-		reason, _, _ := strings.Cut(err.Error(), "\n")
-		level.Limit = 0
-		return c.WithLevel(level).WithNotes("not compared: the time until the server is ready: a further start has failed: " + reason), errStop
+	err := s.repeat(ctx, rules)
+	if err == nil {
+		return c.WithLevel(rules.Start(s.times[0], s.times[1])), errStop
 	}
-	return c.WithLevel(rules.Start(s.times[0], s.times[1])), errStop
+
+	reason, _, _ := strings.Cut(err.Error(), "\n")
+	level.Limit = 0
+	c = c.WithLevel(level)
+
+	if hasOnlyOldStarted := len(s.times[0]) > len(s.times[1]); hasOnlyOldStarted {
+		return c.WithDoubts("the new server has started more slowly, and a further start has failed: " + reason), errStop
+	}
+	return c.WithNotes("not compared: the time until the server is ready: a further start has failed: " + reason), errStop
 }
 
 func (s *starts) repeat(ctx context.Context, rules compare.Rules) error {

@@ -23,6 +23,8 @@ func TestOnlyRepeatedStartsMakeAServerWorse(t *testing.T) {
 		"slower twice":        {[2][]time.Duration{{10, 10, 10}, {40, 40, 11}}, compare.Same, ""},
 		"a busy machine":      {[2][]time.Duration{{10, 38}, {40, 40}}, compare.Same, ""},
 		"no further start":    {[2][]time.Duration{{10}, {40}}, compare.Same, "not compared: the time until"},
+		"only the old server": {[2][]time.Duration{{10, 10}, {40}}, compare.Unresolved, "a further start has failed: no port"},
+		"a cold first start":  {[2][]time.Duration{{30, 10, 10}, {60, 40, 40}}, compare.Worse, "from 10 to 40"},
 		"a few seconds later": {[2][]time.Duration{{1}, {5}}, compare.Same, ""},
 	} {
 		g := NewWithT(t)
