@@ -39,7 +39,7 @@ func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (comp
 
 	pairs, err := measureWhatBothCanDo(ctx, o, a, b, turns)
 	if err == nil && !o.Scenario.KillsNode() {
-		pairs.Comparison = leak.CompareLiveHeaps(ctx, pairs.Comparison, o.rules(), [2]fixtures.Source{a, b}, o.PairOut)
+		pairs.Comparison = leak.CompareLiveHeaps(ctx, pairs.Comparison, o.rules(), [2]fixtures.Source{a, b}, 0, o.PairOut)
 	}
 	if len(lost) == 0 || ctx.Err() != nil {
 		return pairs, err

@@ -109,23 +109,29 @@ func PairSet(ctx context.Context, o SetOptions, a, b fixtures.Source) (compare.C
 		t.add(ctx, s, len(scenarios)-i, failedBefore[s.Name])
 	}
 
-	finishSearch()
+	endOfScenarios := time.Now()
+	lastItem := finishSearch()
+	idle := min(time.Since(endOfScenarios), time.Since(lastItem))
+
 	comparison := t.set.Comparison().WithLosses(lost...)
-	comparison = leak.CompareLiveHeaps(ctx, comparison, o.Options.rules(), t.sources, o.Options.PairOut)
+	comparison = leak.CompareLiveHeaps(ctx, comparison, o.Options.rules(), t.sources, idle, o.Options.PairOut)
 	return o.Options.withMissingParts(comparison, t.missing, a).WithNotes(notes...), ctx.Err()
 }
 
-// beginSearchForLeaks returns the function that adds the outcome to the set.
-func (t *setTest) beginSearchForLeaks(ctx context.Context) (finish func()) {
+// beginSearchForLeaks returns the function that adds the outcome to the set. That function may send further items.
+func (t *setTest) beginSearchForLeaks(ctx context.Context) (finish func() (lastItem time.Time)) {
 	if !t.Leaks {
 		t.set.LeaveOut("leaks", "it needs --leaks, which can exhaust a running server")
-		return func() {}
+		return func() time.Time { return time.Time{} }
 	}
 
 	servers := [2]leak.Server{{Source: t.sources[0], PID: t.PIDs[0]}, {Source: t.sources[1], PID: t.PIDs[1]}}
 	search := leak.Begin(ctx, servers, t.RequiresLeaks, t.Notify)
 	search.Out = t.Options.PairOut
-	return func() { t.set.AddLeaks(search.Finish(ctx)) }
+	return func() time.Time {
+		t.set.AddLeaks(search.Finish(ctx))
+		return search.LastItem()
+	}
 }
 
 // choose returns the scenarios with the operations that both servers have, and notes for the verdict.

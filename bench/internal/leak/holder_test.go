@@ -157,7 +157,7 @@ func TestTheLiveHeapIsJudgedAfterTheCleanUp(t *testing.T) {
 			g := NewWithT(t)
 			began := time.Now()
 
-			level, err := judgeLiveHeaps(t.Context(), compare.Rules{}, func(context.Context) (censuses, error) {
+			level, err := judgeLiveHeaps(t.Context(), compare.Rules{}, cleanUpTime, func(context.Context) (censuses, error) {
 				usual := map[string]heap.Amount{"byte[]": {Objects: 1, Bytes: large}}
 				both := censuses{{"A.usual": usual}, {"A.usual": usual}}
 				if time.Since(began) < c.lasts {
@@ -170,6 +170,26 @@ func TestTheLiveHeapIsJudgedAfterTheCleanUp(t *testing.T) {
 			g.Expect(level.Exceeds()).To(Equal(c.isWorse), name)
 			g.Expect(level.Holder == "A.more").To(Equal(c.isWorse), name)
 			g.Expect(time.Since(began) > 0).To(Equal(c.takesLong), name)
+		})
+	}
+}
+
+func TestTheLiveHeapWaitsOnlyForTheRestOfTheCleanUp(t *testing.T) {
+	for rest, expectedDumps := range map[time.Duration]int{time.Minute: 2, 0: 1, -time.Minute: 1} {
+		synctest.Test(t, func(t *testing.T) {
+			g := NewWithT(t)
+			began := time.Now()
+			dumps := 0
+
+			level, err := judgeLiveHeaps(t.Context(), compare.Rules{}, rest, func(context.Context) (censuses, error) {
+				dumps++
+				return censuses{{}, {"A.more": {"byte[]": {Objects: 1e6, Bytes: 100 * mebibyte}}}}, nil
+			})
+
+			g.Expect(err).To(Succeed())
+			g.Expect(level.Exceeds()).To(BeTrue())
+			g.Expect(dumps).To(Equal(expectedDumps))
+			g.Expect(time.Since(began)).To(Equal(max(0, rest)))
 		})
 	}
 }

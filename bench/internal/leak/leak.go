@@ -60,6 +60,8 @@ type Search struct {
 	// first is the growth until the end of the first round, at firstEnd. That time is zero if the search cannot go on.
 	first    growth
 	firstEnd time.Time
+	// lastItem is when the last item of any round was sent.
+	lastItem time.Time
 	outcome  compare.Leaks
 	lists    []string
 	// hasExceededLimit is true once a figure has exceeded its limit in all three rounds.
@@ -138,6 +140,9 @@ func (s *Search) Finish(ctx context.Context) compare.Leaks {
 	}
 	return s.outcome
 }
+
+// LastItem returns when the search last sent an item, or the zero time.
+func (s *Search) LastItem() time.Time { return s.lastItem }
 
 func (s *Search) judge(ctx context.Context) error {
 	if wait := s.cleanUp - time.Since(s.firstEnd); wait > 0 {

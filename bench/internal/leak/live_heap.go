@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/internal/inspect"
@@ -25,8 +26,10 @@ const (
 )
 
 // CompareLiveHeaps adds the level of the live heap to the comparison of two JVMs that nacos-tck has started. It must follow all timed
-// requests. If out is not empty, its folders a and b get the histograms of the classes.
-func CompareLiveHeaps(ctx context.Context, c compare.Comparison, rules compare.Rules, sources [2]fixtures.Source, out string) compare.Comparison {
+// requests. The servers have been without requests for the time idle. If out is not empty, its folders a and b get the histograms of the classes.
+func CompareLiveHeaps(
+	ctx context.Context, c compare.Comparison, rules compare.Rules, sources [2]fixtures.Source, idle time.Duration, out string,
+) compare.Comparison {
 	for _, source := range sources {
 		if _, err := inspect.JVMs(source); errors.Is(err, inspect.ErrNoJVM) {
 			return c
@@ -34,7 +37,7 @@ func CompareLiveHeaps(ctx context.Context, c compare.Comparison, rules compare.R
 	}
 
 	var counted readings
-	level, err := judgeLiveHeaps(ctx, rules, func(ctx context.Context) (censuses, error) {
+	level, err := judgeLiveHeaps(ctx, rules, cleanUpTime-idle, func(ctx context.Context) (censuses, error) {
 		var now readings
 		errs := onBoth(func(side int) (err error) {
 			now[side], err = keepHistogram(ctx, sources[side], out, side)
@@ -105,9 +108,12 @@ func writeFile(path, content string) error {
 }
 
 // judgeLiveHeaps waits for the clean-up if the data of the test may explain a difference: the timers of two servers fire at different moments.
-func judgeLiveHeaps(ctx context.Context, rules compare.Rules, take func(context.Context) (censuses, error)) (compare.Level, error) {
+func judgeLiveHeaps(
+	ctx context.Context, rules compare.Rules, restOfCleanUp time.Duration, take func(context.Context) (censuses, error),
+) (compare.Level, error) {
 	const bytesOfData = 256 // for each object; its strings and maps have far less
 
+	cleanedUp := time.Now().Add(restOfCleanUp)
 	heaps, err := take(ctx)
 	if err != nil {
 		return compare.Level{}, err
@@ -116,11 +122,11 @@ func judgeLiveHeaps(ctx context.Context, rules compare.Rules, take func(context.
 	level := heaps.level(rules)
 	withoutData := level
 	withoutData.New -= max(0, heaps.objects(newSide)-heaps.objects(oldSide)) * bytesOfData / mebibyte
-	if !level.Exceeds() || withoutData.Exceeds() {
+	if !level.Exceeds() || withoutData.Exceeds() || restOfCleanUp <= 0 {
 		return level, nil
 	}
 
-	poll.Sleep(ctx, cleanUpTime)
+	poll.Sleep(ctx, time.Until(cleanedUp))
 	heaps, err = take(ctx)
 	return heaps.level(rules), err
 }

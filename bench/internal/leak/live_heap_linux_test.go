@@ -53,13 +53,13 @@ func TestTheDumpOfARealJVMNamesTheHolder(t *testing.T) {
 	}
 
 	passed := compare.Comparison{Figures: []compare.Figure{{Verdict: compare.Same}}}
-	found := CompareLiveHeaps(t.Context(), passed, compare.Rules{}, [2]fixtures.Source{pooling, keeping}, out)
+	found := CompareLiveHeaps(t.Context(), passed, compare.Rules{}, [2]fixtures.Source{pooling, keeping}, 0, out)
 	g.Expect(found.Reasons()).To(ConsistOf(MatchRegexp(`^Live heap .* to 2\d.*, mostly in Registry.table$`)))
 
 	g.Expect(os.ReadDir(temporary)).To(BeEmpty())
 	g.Expect(filepath.Glob(filepath.Join(out, "*", "*"))).To(HaveExactElements(HaveSuffix("a/histogram.txt"), HaveSuffix("b/histogram.txt")))
 	g.Expect(os.ReadFile(filepath.Join(out, "b", histogramFile))).To(ContainSubstring("Registry$Item"))
 
-	running := CompareLiveHeaps(t.Context(), passed, compare.Rules{}, [2]fixtures.Source{pooling, keeping.running}, out)
+	running := CompareLiveHeaps(t.Context(), passed, compare.Rules{}, [2]fixtures.Source{pooling, keeping.running}, 0, out)
 	g.Expect(running).To(Equal(passed), "a running server gets no dump")
 }

@@ -25,12 +25,15 @@ const (
 const trialItems = 4
 
 func (s *Search) send(ctx context.Context, k traffic.Kind, count int) failures {
-	return onBoth(func(side int) error {
+	errs := onBoth(func(side int) error {
 		if err := s.clients[side].Send(ctx, k, count); err != nil {
 			return fmt.Errorf("%s (%s): %w", k.Item, k.Way(), err)
 		}
 		return nil
 	})
+
+	s.lastItem = time.Now()
+	return errs
 }
 
 // sendFirstRound begins with a few items of each kind, which load the classes and show what the servers support.
