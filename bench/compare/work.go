@@ -157,7 +157,7 @@ func (t trial) compareWork(d definition) (f Figure, known bool) {
 
 	// The turns that were counted can show more work, but cannot rule it out.
 	isWhole := countUnknown(t.before, d.work)+countUnknown(t.after, d.work) == 0
-	return f, isWhole || f.Verdict == Worse || f.probablyWorse
+	return f, isWhole || f.Verdict == Worse || f.probablyWorse || f.stillGrowing
 }
 
 // countUnknown returns the number of turns or tests in which a count has failed.

@@ -194,26 +194,37 @@ func TestTheLiveHeapWaitsOnlyForTheRestOfTheCleanUp(t *testing.T) {
 	}
 }
 
-func TestAHeapThatIsTooLargeForADumpPassesOnlyIfItHasNotGrown(t *testing.T) {
-	passed := compare.Comparison{Figures: []compare.Figure{{Verdict: compare.Same}}}
+func TestAHeapWithoutADumpIsInDoubtOnlyIfItHasGrown(t *testing.T) {
+	errNoDump := errors.New("no dump")
 
-	for _, c := range []struct {
-		kilobytes [2]float64
-		outcome   compare.Outcome
-		says      string
+	// Each look has the kB of both histograms. A look without them stands for dumps that exceed the limit.
+	for name, c := range map[string]struct {
+		looks     [][]float64
+		isInDoubt bool
 	}{
-		{[2]float64{60_000, 520_000}, compare.Unresolved, "from 57 to 496 MiB with its pooled buffers"},
-		{[2]float64{490_000, 520_000}, compare.Same, "not compared: the live heap: too large"},
-		{[2]float64{520_000, 60_000}, compare.Same, "not compared"},
-		{[2]float64{}, compare.Same, "not compared"},
+		"far larger":            {[][]float64{{60_000, 520_000}, {60_000, 520_000}}, true},
+		"a little larger":       {[][]float64{{490_000, 520_000}}, false},
+		"smaller":               {[][]float64{{520_000, 60_000}}, false},
+		"data of the test":      {[][]float64{{60_000, 120_000}, {60_000, 60_000}}, false},
+		"only the first dumped": {[][]float64{nil, {120_000, 140_000}}, true},
 	} {
-		counted := readings{{liveHeap: c.kilobytes[0]}, {liveHeap: c.kilobytes[1]}}
+		synctest.Test(t, func(t *testing.T) {
+			looks := c.looks
 
-		found := withoutDumps(passed, compare.Rules{}, counted, errors.New("too large"))
+			_, err := judgeLiveHeaps(t.Context(), compare.Rules{}, cleanUpTime, func(context.Context) (censuses, error) {
+				look := looks[0]
+				looks = looks[1:]
+				if look == nil {
+					return censuses{{}, {"A.more": {"byte[]": {Objects: 1e6, Bytes: 100 * mebibyte}}}}, nil
+				}
+				return censuses{}, withoutDumps(compare.Rules{}, readings{{liveHeap: look[0]}, {liveHeap: look[1]}}, errNoDump)
+			})
 
-		g := NewWithT(t)
-		g.Expect(found.Outcome()).To(Equal(c.outcome), c.says)
-		g.Expect(found.Reasons()).To(ContainElement(ContainSubstring(c.says)))
+			g := NewWithT(t)
+			g.Expect(err).To(MatchError(errNoDump), name)
+			g.Expect(errors.Is(err, errMayHaveGrown)).To(Equal(c.isInDoubt), name)
+			g.Expect(looks).To(BeEmpty(), name)
+		})
 	}
 }
 

@@ -36,41 +36,48 @@ func CompareLiveHeaps(
 		}
 	}
 
-	var counted readings
 	level, err := judgeLiveHeaps(ctx, rules, cleanUpTime-idle, func(ctx context.Context) (censuses, error) {
-		var now readings
+		var counted readings
 		errs := onBoth(func(side int) (err error) {
-			now[side], err = keepHistogram(ctx, sources[side], out, side)
+			counted[side], err = keepHistogram(ctx, sources[side], out, side)
 			return err
 		})
 		if errs.first() != nil {
 			return censuses{}, errs.first()
 		}
 
-		counted = now
-		if err := cmp.Or(now[oldSide].checkSizeOfDump(), now[newSide].checkSizeOfDump()); err != nil {
-			return censuses{}, err
+		if err := cmp.Or(counted[oldSide].checkSizeOfDump(), counted[newSide].checkSizeOfDump()); err != nil {
+			return censuses{}, withoutDumps(rules, counted, err)
 		}
-		return takeCensuses(ctx, sources)
+		heaps, err := takeCensuses(ctx, sources)
+		if err != nil {
+			return censuses{}, withoutDumps(rules, counted, err)
+		}
+		return heaps, nil
 	})
-	if err != nil {
-		return withoutDumps(c, rules, counted, err)
+
+	switch {
+	case errors.Is(err, errMayHaveGrown):
+		return c.WithDoubts(err.Error())
+	case err != nil:
+		return c.WithNotes(notCompared("the live heap", err.Error()))
 	}
 	return c.WithLevel(level)
 }
 
-// withoutDumps keeps the new server from passing if its histogram shows a larger heap. Histograms include the pools, in which two equal
+// errMayHaveGrown keeps the new server from passing.
+var errMayHaveGrown = errors.New("the live heap may have grown")
+
+// withoutDumps adds errMayHaveGrown to the reason if the histograms show a larger heap. Histograms include the pools, in which two equal
 // servers can differ, so they cannot make a server worse.
-func withoutDumps(c compare.Comparison, rules compare.Rules, counted readings, reason error) compare.Comparison {
+func withoutDumps(rules compare.Rules, counted readings, reason error) error {
 	const kilobyte = 1000
 
 	withPools := rules.LiveHeap(counted[oldSide][liveHeap]*kilobyte/mebibyte, counted[newSide][liveHeap]*kilobyte/mebibyte)
 	if !withPools.Exceeds() {
-		return c.WithNotes(notCompared("the live heap", reason.Error()))
+		return reason
 	}
-
-	const doubt = "the live heap has grown from %.0f to %.0f MiB with its pooled buffers, and cannot be compared without them: %s"
-	return c.WithDoubts(fmt.Sprintf(doubt, withPools.Old, withPools.New, reason))
+	return fmt.Errorf("%w, from %.0f to %.0f MiB with its pooled buffers: %w", errMayHaveGrown, withPools.Old, withPools.New, reason)
 }
 
 // keepHistogram returns the objects of a server by class.
@@ -111,24 +118,31 @@ func writeFile(path, content string) error {
 func judgeLiveHeaps(
 	ctx context.Context, rules compare.Rules, restOfCleanUp time.Duration, take func(context.Context) (censuses, error),
 ) (compare.Level, error) {
-	const bytesOfData = 256 // for each object; its strings and maps have far less
-
 	cleanedUp := time.Now().Add(restOfCleanUp)
 	heaps, err := take(ctx)
-	if err != nil {
-		return compare.Level{}, err
+
+	isOpen := errors.Is(err, errMayHaveGrown) || (err == nil && heaps.mayExceedByData(rules))
+	if !isOpen || restOfCleanUp <= 0 {
+		return heaps.level(rules), err
 	}
 
-	level := heaps.level(rules)
-	withoutData := level
-	withoutData.New -= max(0, heaps.objects(newSide)-heaps.objects(oldSide)) * bytesOfData / mebibyte
-	if !level.Exceeds() || withoutData.Exceeds() || restOfCleanUp <= 0 {
-		return level, nil
-	}
-
+	hadDumps := err == nil
 	poll.Sleep(ctx, time.Until(cleanedUp))
 	heaps, err = take(ctx)
+	if err != nil && hadDumps && !errors.Is(err, errMayHaveGrown) {
+		err = fmt.Errorf("%w, but the second dump has failed: %w", errMayHaveGrown, err)
+	}
 	return heaps.level(rules), err
+}
+
+// mayExceedByData reports whether the heap exceeds its limit by no more than the data of the test could explain.
+func (c censuses) mayExceedByData(rules compare.Rules) bool {
+	const bytesOfData = 256 // for each object; its strings and maps have far less
+
+	level := c.level(rules)
+	withoutData := level
+	withoutData.New -= max(0, c.objects(newSide)-c.objects(oldSide)) * bytesOfData / mebibyte
+	return level.Exceeds() && !withoutData.Exceeds()
 }
 
 func (c censuses) objects(side int) (count float64) {

@@ -22,6 +22,10 @@ var (
 	failsLoad = regexp.MustCompile(`Node <([^/>]+)/[^>]*> got error: .*onSnapshotLoad failed`)
 )
 
+// startOfGroup is in the line that JRaft writes for each group of a starting node. A log without that line has another level, or has begun
+// anew at midnight, so it may lack loads too.
+const startOfGroup = "> init, term="
+
 // loadedSnapshots reads the log of JRaft, which outlasts the restarts of a node.
 func loadedSnapshots(p process.Place) (_ []process.LoadedSnapshot, isKnown bool) {
 	log, err := os.Open(filepath.Join(p.Home, "logs", "alipay-jraft.log"))
@@ -39,10 +43,13 @@ func findLoadedSnapshots(log io.Reader) (loaded []process.LoadedSnapshot, isKnow
 	ownLoads := map[string]int{}    // the number of unfinished loads, by index
 	received := map[string]string{} // the index of the leader's snapshot, by group
 
+	showsStart := false
+
 	lines := bufio.NewScanner(log)
 	lines.Buffer(nil, longestLine)
 	for lines.Scan() {
 		line := lines.Text()
+		showsStart = showsStart || strings.Contains(line, startOfGroup)
 		if !strings.Contains(line, "napshot") { // the expressions are too slow for all lines
 			continue
 		}
@@ -71,7 +78,7 @@ func findLoadedSnapshots(log io.Reader) (loaded []process.LoadedSnapshot, isKnow
 			loaded = append(loaded, process.LoadedSnapshot{Group: group, IsFromLeader: true})
 		}
 	}
-	return loaded, lines.Err() == nil
+	return loaded, showsStart && lines.Err() == nil
 }
 
 func withoutLastOf(group string, loaded []process.LoadedSnapshot) []process.LoadedSnapshot {
