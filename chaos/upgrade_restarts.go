@@ -26,13 +26,13 @@ func (r *runner) restartKind() cluster.Kind {
 }
 
 // RestartNodes implements upgrade.Scenario.
-func (r *runner) RestartNodes(ctx context.Context) (allCameBack bool, err error) {
+func (r *runner) RestartNodes(ctx context.Context, thenTogether bool) (allCameBack bool, err error) {
 	// Clients must notice a stop, or nothing shows that it has happened.
 	pause := scenario.Duration((2 * r.Period).String())
 
 	if r.size() > 1 {
 		err := r.steps(ctx, []scenario.Step{{Fault: r.restartKind(), Nodes: "each", For: pause, Then: "5s"}})
-		if err != nil || r.lost {
+		if err != nil || r.lost || !thenTogether {
 			return !r.lost, err
 		}
 	}

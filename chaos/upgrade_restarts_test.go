@@ -29,7 +29,9 @@ type rehearsed struct {
 	lacks []cluster.Kind
 	// whileStopped may be nil.
 	whileStopped func(servers *refserver.Cluster, nodes []int) error
-	faults       []string
+	// then is the version of a second step, or "".
+	then   string
+	faults []string
 }
 
 func (c *rehearsed) CanInject(f cluster.Fault) error {
@@ -62,7 +64,10 @@ func (c *rehearsed) rehearse(t *testing.T, servers inprocess.Options) (run *repo
 		defer c.Close()
 
 		o := chaos.Options{Cluster: c, Period: chaos.ExplorePeriod, Wait: time.Minute, Path: []cluster.UpgradeStep{{Version: servers.Upgrade}}}
-		o.Scenarios = append(o.Scenarios, chaos.Rehearsal(1))
+		if c.then != "" {
+			o.Path = append(o.Path, cluster.UpgradeStep{Version: c.then})
+		}
+		o.Scenarios = append(o.Scenarios, chaos.Rehearsal(len(o.Path)))
 		o.Tiers = []string{"core", "complete"}
 		o.Header.Kind = reports.UpgradeRun
 
@@ -91,6 +96,21 @@ func TestARehearsalRestartsEachNodeAndThenAll(t *testing.T) {
 	g.Expect(inOneLine(run)).To(ContainSubstring("1.4.8 → 2.0.4, 3 of 3 nodes."))
 	g.Expect(inOneLine(run)).To(ContainSubstring("restarted one by one and then all together"))
 	g.Expect(inOneLine(run)).NotTo(Or(ContainSubstring("Some writes have failed"), ContainSubstring("The repair of")))
+}
+
+func TestTheNodesOf20NeverStartTogetherOnTheWayToALaterVersion(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	g := NewWithT(t)
+	c := &rehearsed{then: "2.5"}
+	c.whileStopped = func(*refserver.Cluster, []int) error { return c.SetUpgrade(c.then, nil) }
+
+	run, _ := c.rehearse(t, inprocess.Options{Nodes: 3, Line: "1.4", Upgrade: "2.0"})
+
+	oneByOne := []string{"upgrade of node 0", "upgrade of node 1", "upgrade of node 2", "stop of node 0", "stop of node 1", "stop of node 2"}
+	g.Expect(run.Exit).To(Equal(reports.ExitExpected), console(run))
+	g.Expect(c.faults).To(Equal(slices.Concat(oneByOne, oneByOne, []string{"stop of nodes 0, 1, 2"})))
+	g.Expect(inOneLine(run)).To(ContainSubstring("Never start all nodes of this version together"))
 }
 
 func TestRestartsAddLessThanAThirdToARehearsal(t *testing.T) {

@@ -15,7 +15,7 @@ func (r *Record) restartStatements() []reports.Statement {
 	switch {
 	case last.Restarted:
 		statement.Kind = reports.StatementNote
-		statement.Text = "The nodes of each version were restarted one by one and then all together, and the data was compared again."
+		statement.Text = "The nodes of the new version were restarted one by one and then all together, and the data was compared again."
 		return []reports.Statement{statement}
 	case len(last.down()) > 0: // that is the larger problem
 		return nil

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
@@ -21,8 +22,8 @@ type Scenario interface {
 	WithWorkload(ctx context.Context, leaves1x bool, run func(*workload.Workload) error) error
 	// ReplaceNodes takes all nodes through the step with this index, and reports whether all have come back.
 	ReplaceNodes(ctx context.Context, index int) (allCameBack bool, err error)
-	// RestartNodes restarts one node after the other, and then all together. It reports whether all have come back.
-	RestartNodes(ctx context.Context) (allCameBack bool, err error)
+	// RestartNodes restarts one node after the other, and then all together if that is asked for. It reports whether all have come back.
+	RestartNodes(ctx context.Context, thenTogether bool) (allCameBack bool, err error)
 	// RecoveringSince returns when the nodes have come back for the last time.
 	RecoveringSince() time.Time
 	// ObservationTime returns for how long the clients must run from now on, until the cluster must have recovered.
@@ -164,7 +165,7 @@ func (r *runner) takeSteps(ctx context.Context) error {
 			r.edit(ctx)
 		}
 		if err == nil && ctx.Err() == nil && state == ready && r.Restarts {
-			state, err = r.restart(ctx, step)
+			state, err = r.restart(ctx, step, index+1 == len(r.Steps))
 		}
 		if err != nil || ctx.Err() != nil || !state.allows(next) {
 			return err
@@ -199,13 +200,20 @@ func (r *runner) takeStep(ctx context.Context, index int, next cluster.UpgradeSt
 }
 
 // restart shows damage that the first start of a new version hides, such as files that it cannot read.
-func (r *runner) restart(ctx context.Context, step cluster.UpgradeStep) (outcome, error) {
+func (r *runner) restart(ctx context.Context, step cluster.UpgradeStep, isLast bool) (outcome, error) {
 	// Nodes with double write start in the mode of 1.x again, where persistent writes are not safe.
 	if r.in1x && r.hasDoubleWrite(ctx) && !r.PersistentWrites {
 		r.workload.StopPersistentWrites(ctx)
 	}
 
-	allCameBack, err := r.withRepairs(ctx, func() (bool, error) { return r.scenario.RestartNodes(ctx) })
+	// The runbook never starts all nodes together. So a defect of such a start says nothing about a version that the upgrade only passes.
+	isRisky := len(r.Nodes) > 1 && facts.MayFallBackTo1x(step.Version)
+	thenTogether := isLast || !isRisky
+	if !thenTogether {
+		r.rec.Fact(history.EventNote, "The nodes of "+step.Version+" were restarted only one by one. "+facts.JointStartWarning)
+	}
+
+	allCameBack, err := r.withRepairs(ctx, func() (bool, error) { return r.scenario.RestartNodes(ctx, thenTogether) })
 	if err != nil || ctx.Err() != nil {
 		return nodeLost, err
 	}

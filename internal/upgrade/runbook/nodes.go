@@ -129,6 +129,9 @@ func (h hop) explainRestart() *step {
 	if h.changesMode() {
 		s.say("**The command first closes double write. That ends a rollback to 1.x with the current data.**")
 	}
+	if h.IsCluster && upgrade.MayFallBackTo1x(h.To) {
+		s.say("%s", upgrade.JointStartWarning)
+	}
 
 	return s
 }
