@@ -423,7 +423,15 @@ func (c *client) setReadable() {
 func (c *client) variablesOf(s testcase.Step) description.Variables {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.variables.And(s.With)
+
+	v := c.variables.And(s.With)
+
+	// The first heartbeat would make such an instance healthy, and the run would not know from when on the nodes must show that.
+	// A node of Nacos 1.x tells the others only a minute after its start. Source: nacos 1.4.8 naming/core/ServiceManager.java:136
+	if v["healthy"] == "false" && needsHeartbeats(s) {
+		v["healthy"] = "true"
+	}
+	return v
 }
 
 // takeYields keeps the ids in an answer, and the values that an undo needs.

@@ -84,6 +84,17 @@ func TestAClientReconnectsInEveryRunWithGRPC(t *testing.T) {
 	})
 }
 
+func TestNoInstanceWaitsForAHeartbeatToBecomeHealthy(t *testing.T) {
+	eachPlan(t, testcase.Deployment{}, func(g Gomega, _ *planner, items []*item) {
+		for _, it := range items {
+			for _, s := range it.steps() {
+				staysUnhealthy := s.With["healthy"] == "false" && !needsHeartbeats(s)
+				g.Expect(new(client).variablesOf(s)["healthy"] == "false").To(Equal(staysUnhealthy))
+			}
+		}
+	})
+}
+
 func TestEachChangeComesWhenASnapshotTakesItUp(t *testing.T) {
 	eachPlan(t, testcase.Deployment{MayLeaveData: true}, func(g Gomega, p *planner, _ []*item) {
 		for _, phase := range []Phase{Before, During} {
