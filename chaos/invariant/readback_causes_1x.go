@@ -12,7 +12,7 @@ import (
 
 // The reason codes of known defects that the invariant read-back shows only on Nacos 1.x.
 const (
-	// FailedUpdateStays means that only the node of a failed request shows its change.
+	// FailedUpdateStays means that only the node that has handled a failed request shows its change.
 	FailedUpdateStays = "failed-update-stays"
 	// FailureAcknowledged means that a node has answered a change of metadata during a fault as a success, and has not stored it.
 	FailureAcknowledged = "failure-acknowledged"
@@ -28,8 +28,10 @@ const (
 // and must not get these names.
 var causesOn1x = []knownCause{
 	{FailedUpdateStays, func(_ examination, f readback.Finding) bool {
-		changesMemoryFirst := endsWith(f, "update-service", "update-cluster", "update-partly", "update-metadata", "delete-metadata")
-		return changesMemoryFirst && f.HasWriteFailed && len(f.Differences) > 0 && slices.Contains(f.Suspects, f.Writer)
+		// A write to an instance goes on to the node that is responsible for its service, which can be any node.
+		isForwarded := endsWith(f, "update-partly", "update-metadata", "delete-metadata")
+		isAtWriter := endsWith(f, "update-service", "update-cluster") && slices.Contains(f.Suspects, f.Writer)
+		return (isForwarded || isAtWriter) && f.HasWriteFailed && len(f.Differences) > 0
 	}},
 	{FailureAcknowledged, func(e examination, f readback.Finding) bool {
 		isDuringFault := !e.conditions().IsUndisturbed(f.WrittenAt, f.WrittenAt)

@@ -146,7 +146,10 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		},
 		FailedUpdateStays: {
 			given: edits{on1x, afterWrites("update-service"), differingIn("protectThreshold"), failedAt(2)},
-			still: edits{afterWrites("update-cluster")},
+			still: edits{afterWrites("update-cluster"), func(e *examination, f *readback.Finding) {
+				afterWrites("update-partly")(e, f)
+				failedAt(0)(e, f)
+			}},
 			not: edits{
 				on2x, afterWrites("create-service"), differingIn(), failedAt(0), inFinding(func(f *readback.Finding) { f.HasWriteFailed = false }),
 			},

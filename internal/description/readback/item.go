@@ -104,7 +104,10 @@ func (it *item) hasStateOf(c *testcase.Case) bool {
 			continue
 		}
 
-		isMade := slices.ContainsFunc(steps, func(s testcase.Step) bool { return s.Route.Operation == needed.Route.Operation })
+		// On Nacos 1.x, the update of another port would create an instance, which then gets no heartbeats.
+		isMade := slices.ContainsFunc(steps, func(s testcase.Step) bool {
+			return s.Route.Operation == needed.Route.Operation && s.With["port"] == needed.With["port"]
+		})
 		if !isMade || hasDeletion {
 			return false
 		}

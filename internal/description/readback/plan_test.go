@@ -95,6 +95,18 @@ func TestNoInstanceWaitsForAHeartbeatToBecomeHealthy(t *testing.T) {
 	})
 }
 
+func TestAnItemWithoutTheInstanceOfACaseLacksItsState(t *testing.T) {
+	line := testcase.NewLine("1.4")
+	update := &testcase.Case{Given: line.Parse([]string{"register"})}
+
+	for step, hasState := range map[string]bool{"register": true, "register weight=2": true, "register port=12": false} {
+		it := &item{}
+		it.add(write{Step: line.Parse([]string{step})[0]})
+
+		NewWithT(t).Expect(it.hasStateOf(update)).To(Equal(hasState), step)
+	}
+}
+
 func TestEachChangeComesWhenASnapshotTakesItUp(t *testing.T) {
 	eachPlan(t, testcase.Deployment{MayLeaveData: true}, func(g Gomega, p *planner, _ []*item) {
 		for _, phase := range []Phase{Before, During} {

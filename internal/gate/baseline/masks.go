@@ -143,8 +143,9 @@ var masks = []*mask{
 		reason: "Each node notes the time at which it has stored an item.",
 	},
 	{
-		name: "ids-of-nodes", releases: allReleases, when: isAcrossNodes, properties: whole(`id|nid|lastId|tokenTtl`), property: keepType,
-		reason: "With embedded storage, the database of each node numbers the rows of history. Each node has its own cache of tokens.",
+		name: "ids-of-nodes", releases: allReleases, when: isAcrossNodes, properties: whole(`id|nid|lastId|tokenTtl|checkRT\w+`), property: keepType,
+		reason: "With embedded storage, the database of each node numbers the rows of history. Each node has its own cache of tokens, " +
+			"and begins the response times of its health checks with a random value.",
 	},
 	{
 		// Source: nacos 2.5.1 naming/core/v2/client/AbstractClient.java, generateSyncData
