@@ -43,9 +43,13 @@ var causesOn1x = []knownCause{
 
 		isOfSwitches := readback.OperationOf(f.Read) == "get-switches"
 		missesWrite := func(fault history.Fault, node int) bool {
-			written := f.WrittenAt - e.Offset
-			wasDown := fault.Start-time.Second <= written && written <= fault.End+switchTime
-			return restarts(fault, node) && fault.Kind != cluster.Erase && (wasDown || f.Write == "")
+			wasDownAt := func(at time.Duration) bool {
+				return fault.Start-time.Second <= at-e.Offset && at-e.Offset <= fault.End+switchTime
+			}
+
+			// A node that has missed the creation of an item lacks that item after later writes too.
+			missesCreation := wasDownAt(f.CreatedAt) && differsInPresence(f)
+			return restarts(fault, node) && fault.Kind != cluster.Erase && (wasDownAt(f.WrittenAt) || missesCreation || f.Write == "")
 		}
 
 		isOfRaft := isOfSwitches || (f.Item.Area == description.NamingArea && !f.Item.IsEphemeral)

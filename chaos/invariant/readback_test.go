@@ -78,6 +78,15 @@ func writtenDuring(edits ...edit) findingEdit {
 	}
 }
 
+// changedLater is for an item that was created at some second, and last written at 35 s.
+func changedLater(created time.Duration, differences ...string) findingEdit {
+	return func(e *examination, f *readback.Finding) {
+		f.CreatedAt = logOffset + created*time.Second
+		writtenAt(35)(e, f)
+		differingIn(differences...)(e, f)
+	}
+}
+
 // withEarlierLoss adds a finding of the same kind, for a write some seconds earlier.
 func withEarlierLoss(seconds time.Duration) findingEdit {
 	return func(e *examination, f *readback.Finding) {
@@ -160,8 +169,9 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		},
 		OutdatedAfterStart: {
 			given: edits{on1x, afterWrites("delete-service"), ofItem(readback.Item{Area: description.NamingArea}), writtenAt(15)},
-			still: edits{writtenAt(9), writtenAt(30)},
+			still: edits{writtenAt(9), writtenAt(30), changedLater(30)},
 			not: edits{
+				changedLater(31), changedLater(30, "weight"),
 				on2x, writtenAt(8), writtenAt(31), anyItem, withCode(readback.NotShown), inFinding(func(f *readback.Finding) { f.Suspects = []int{1} }),
 				ofItem(readback.Item{Area: description.NamingArea, IsEphemeral: true}),
 			},

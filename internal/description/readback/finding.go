@@ -43,7 +43,9 @@ type Finding struct {
 	Write     string
 	Writer    int
 	WrittenAt time.Duration
-	// HasWriteFailed is true if that write got an error or no answer.
+	// CreatedAt is the time of the first write of the item.
+	CreatedAt time.Duration
+	// HasWriteFailed is true if the last write got an error or no answer.
 	HasWriteFailed bool
 	// IsInDescribedState is true if that write has met the data that the description names for it. Runs make such writes with any seed.
 	IsInDescribedState bool
@@ -71,6 +73,7 @@ func newFinding(code string, p period, expected, found entry) Finding {
 		f.Write = p.write.Step
 		f.Writer = p.write.Node
 		f.WrittenAt = p.write.event.Sent
+		f.CreatedAt = p.item.writes[0].event.Sent
 		f.HasWriteFailed = !p.write.IsAcknowledged
 		f.IsInDescribedState = p.write.MustShow
 		f.MayBeCreatedAgain = p.item.mayHaveExpiredBefore(f.WrittenAt)
