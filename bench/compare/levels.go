@@ -30,7 +30,8 @@ const StartsToConfirm = 3
 // Start compares the times until the servers were ready. The fastest start of the new server must clearly exceed the slowest start of
 // the old server. Neither list may be empty.
 //
-// The old server starts first, so its first start may have filled caches for both servers. That start sets the limit only if it is the only one.
+// The old server starts first, so its first start may have filled caches for both servers. Once the old server has started again,
+// that first start no longer counts for the limit.
 func (r Rules) Start(before, after []time.Duration) Level {
 	const (
 		leastShare    = 0.5

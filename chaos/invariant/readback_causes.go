@@ -196,7 +196,7 @@ func (e examination) hasLoadedSnapshot(f readback.Finding) bool {
 }
 
 // isLostByWriter reports whether the node of a write lacks the written data, although that node has kept its database.
-// With embedded storage, a node builds its database anew at each start, and replaces it when it gets a snapshot.
+// With embedded storage, a node rebuilds its database at each start, and replaces it when it gets a snapshot.
 func (e examination) isLostByWriter(f readback.Finding) bool {
 	if f.Code == readback.Disagree || f.Node != f.Writer {
 		return false

@@ -26,7 +26,7 @@ const (
 )
 
 // CompareLiveHeaps adds the level of the live heap to the comparison of two JVMs that nacos-tck has started. It must follow all timed
-// requests. The servers have been without requests for the time idle. If out is not empty, its folders a and b get the histograms of the classes.
+// requests. idle is the time since the last request. If out is not empty, its folders a and b get the histograms of the classes.
 func CompareLiveHeaps(
 	ctx context.Context, c compare.Comparison, rules compare.Rules, sources [2]fixtures.Source, idle time.Duration, out string,
 ) compare.Comparison {

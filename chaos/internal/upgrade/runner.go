@@ -206,7 +206,7 @@ func (r *runner) restart(ctx context.Context, step cluster.UpgradeStep, isLast b
 		r.workload.StopPersistentWrites(ctx)
 	}
 
-	// The runbook never starts all nodes together. So a defect of such a start says nothing about a version that the upgrade only passes.
+	// The runbook never starts all nodes together. So a defect of such a start does not count against an intermediate version.
 	isRisky := len(r.Nodes) > 1 && facts.MayFallBackTo1x(step.Version)
 	thenTogether := isLast || !isRisky
 	if !thenTogether {

@@ -22,8 +22,8 @@ var (
 	failsLoad = regexp.MustCompile(`Node <([^/>]+)/[^>]*> got error: .*onSnapshotLoad failed`)
 )
 
-// startOfGroup is in the line that JRaft writes for each group of a starting node. A log without that line has another level, or has begun
-// anew at midnight, so it may lack loads too.
+// startOfGroup is in the line that JRaft writes for each group of a starting node. A log without that line has a higher log level, or was
+// rotated at midnight, so it may lack loads too.
 const startOfGroup = "> init, term="
 
 // loadedSnapshots reads the log of JRaft, which outlasts the restarts of a node.
