@@ -2,6 +2,7 @@ package refserver
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -157,23 +158,32 @@ func randomAccount(random *rand.Rand, d *accounts.Directory) {
 // durableConfigs is what a center shows of what it must keep, as lines.
 func durableConfigs(c *config.Store) (lines []string) {
 	for _, row := range c.Configs(nil) {
-		lines = append(lines, fmt.Sprintf("%+v %s", row, deref(row.Desc)))
+		lines = append(lines, allFields(row))
 	}
 	for _, g := range c.Grays() {
-		lines = append(lines, fmt.Sprintf("%+v", g))
+		lines = append(lines, allFields(g))
 	}
 	for nid := int64(1); ; nid++ {
 		row, known := c.HistoryRow(nid)
 		if !known {
 			break
 		}
-		lines = append(lines, fmt.Sprintf("%+v", row))
+		lines = append(lines, allFields(row))
 	}
 	for n := range 2 {
 		capacity, err := c.Capacity(config.CapacityKey{Tenant: fmt.Sprint("n", n)})
 		lines = append(lines, fmt.Sprintf("%+v %v", capacity, err))
 	}
 	return lines
+}
+
+// allFields prints a row. The package fmt would print only its key, whose method String the row inherits.
+func allFields(row any) string {
+	text, err := json.Marshal(row)
+	if err != nil {
+		panic(err)
+	}
+	return string(text)
 }
 
 func deref(text *string) string {

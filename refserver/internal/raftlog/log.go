@@ -97,19 +97,25 @@ func (l domainLog) lockAtLeader(ctx context.Context, key string) *heldLock {
 }
 
 // Propose implements durable.Log.
-func (l domainLog) Propose(e durable.Entry) error { return l.propose(e, false) }
+func (l domainLog) Propose(e durable.Entry) error {
+	ctx, cancel := context.WithTimeout(context.Background(), l.limits.Write)
+	defer cancel()
+
+	return l.propose(ctx, e, false)
+}
 
 // importTimeout is long because an import is one write.
 const importTimeout = time.Minute
 
 // Import makes the data of a single server that of the cluster, which must have none.
 func (n *Node) Import(all []durable.Change) error {
-	return domainLog{n, Limits{Write: importTimeout}}.propose(durable.Entry{Time: time.Now(), Changes: all}, true)
+	ctx, cancel := context.WithTimeout(context.Background(), importTimeout)
+	defer cancel()
+
+	return domainLog{Node: n}.propose(ctx, durable.Entry{Time: time.Now(), Changes: all}, true)
 }
 
-func (l domainLog) propose(e durable.Entry, first bool) error {
-	ctx, cancel := context.WithTimeout(context.Background(), l.limits.Write)
-	defer cancel()
+func (l domainLog) propose(ctx context.Context, e durable.Entry, first bool) error {
 	records, err := store.Encode(e.Changes)
 	if err != nil {
 		return err

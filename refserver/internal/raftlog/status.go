@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/nacos-tck/nacos-tck/refserver/internal/durable"
 )
 
 // Status is what a member knows about the cluster.
@@ -80,14 +82,16 @@ func (n *Node) untilNextLeader(ctx context.Context) (context.Context, context.Ca
 }
 
 // CatchUp waits until this member has applied everything that was written before.
+//
+// It writes an empty entry, and waits for that entry. The leader's last applied index would not do: another member
+// can apply and acknowledge a write before the leader has applied it.
 func (n *Node) CatchUp(ctx context.Context) error {
-	log := domainLog{Node: n}
 	for {
-		h := log.lock(ctx, "start of "+n.self)
-		h.Unlock()
-		if h.err == nil || ctx.Err() != nil {
-			return h.err
+		err := n.writeEmptyEntry(ctx)
+		if err == nil || ctx.Err() != nil {
+			return err
 		}
+
 		select {
 		case <-time.After(retryInterval):
 		case <-ctx.Done():
@@ -95,6 +99,19 @@ func (n *Node) CatchUp(ctx context.Context) error {
 			return ErrNoLeader
 		}
 	}
+}
+
+// emptyEntryTimeout ends the wait for an entry that has arrived in a snapshot, and so has no outcome.
+const emptyEntryTimeout = 5 * time.Second
+
+func (n *Node) writeEmptyEntry(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, emptyEntryTimeout)
+	defer cancel()
+
+	ctx, cancel = n.untilNextLeader(ctx)
+	defer cancel()
+
+	return domainLog{Node: n}.propose(ctx, durable.Entry{Time: time.Now()}, false)
 }
 
 // Applied returns the index of the last entry that this member has applied.
