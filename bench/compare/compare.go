@@ -2,7 +2,6 @@ package compare
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/nacos-tck/nacos-tck/bench/internal/identity"
 	"github.com/nacos-tck/nacos-tck/bench/result"
@@ -45,6 +44,8 @@ type Comparison struct {
 	notes []string
 	// losses are sentences about what the new server can no longer do.
 	losses []string
+	// leaks are sentences about what the new server keeps. Each of them also has a figure.
+	leaks []string
 	// lacksTime are the doubts about a scenario of a Set that only a longer test can resolve.
 	lacksTime []string
 }
@@ -60,10 +61,8 @@ func (c Comparison) WithLosses(losses ...string) Comparison {
 	return c.withDoubtsAsNotes()
 }
 
-// Losses returns the sentences of WithLosses. Leaks are not among them, because a leak has a figure.
-func (c Comparison) Losses() []string {
-	return slices.DeleteFunc(slices.Clone(c.losses), func(loss string) bool { return strings.HasPrefix(loss, leaksName+": ") })
-}
+// Losses returns the sentences of WithLosses.
+func (c Comparison) Losses() []string { return slices.Clone(c.losses) }
 
 // WithDoubts returns the comparison with further reasons against a pass. For a server that is worse, they are only notes.
 func (c Comparison) WithDoubts(doubts ...string) Comparison {
@@ -84,9 +83,9 @@ func (c Comparison) withDoubtsAsNotes() Comparison {
 	return c
 }
 
-// Outcome is Worse after a loss. Otherwise it is Unresolved if there are doubts, Worse if any figure is, and Better if a main figure is.
+// Outcome is Worse after a loss or a leak. Otherwise it is Unresolved if there are doubts, Worse if any figure is, and Better if a main figure is.
 func (c Comparison) Outcome() Outcome {
-	if len(c.losses) > 0 {
+	if len(c.losses) > 0 || len(c.leaks) > 0 {
 		return Worse
 	}
 	if len(c.Doubts) > 0 || len(c.Figures) == 0 {

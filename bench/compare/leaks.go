@@ -99,7 +99,7 @@ func (s *Set) AddLeaks(leaks Leaks) {
 		f.markWorse()
 
 		s.joined.Figures = append(s.joined.Figures, f)
-		s.joined.losses = append(s.joined.losses, leaksName+": "+l.String())
+		s.joined.leaks = append(s.joined.leaks, leaksName+": "+l.String())
 	}
 
 	for _, doubt := range leaks.Doubts {

@@ -28,7 +28,7 @@ func (c Comparison) reasonsOfOutcome() []string {
 	case Unresolved:
 		return c.Doubts
 	case Worse:
-		return slices.Concat(c.losses, c.describeFigures(Worse))
+		return slices.Concat(c.leaks, c.losses, c.describeFigures(Worse))
 	case Better:
 		return append(c.describeFigures(Better), c.describePass()...)
 	default:
@@ -41,7 +41,7 @@ func (c Comparison) describeFigures(verdict Outcome) []string {
 	var lines []string
 	for _, f := range c.Figures {
 		// Figures of single operations cannot make a server better, so they would only repeat the table.
-		// A leak has its sentence among the losses.
+		// A leak has a sentence of its own.
 		if f.impliedOutcome() == verdict && f.kind != leaked {
 			shown := f.inUsualUnit()
 			line := shown.Name + ": " + shown.Difference()
