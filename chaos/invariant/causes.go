@@ -51,7 +51,7 @@ func Causes() []string {
 		HiddenAfterStart, HiddenAfterErase, HiddenAfterSnapshot, MissingDuringChange,
 		SwitchesNotLoaded, ExpiredEarly, BatchNotCopied, ClusterMetadataNotCopied, QuotaNotCopied, TypeNotCached, RemovalNotLoaded,
 		TagReturns, LostInReplay, UndoneByLoad, LostAfterReconnection, HistoryIDDiffers,
-		FailedUpdateStays, FailureAcknowledged, OutdatedAfterStart, HealthOfUpdate, ClusterRemoved,
+		FailedUpdateStays, FailureAcknowledged, OutdatedAfterStart, HealthOfUpdate, ClusterRemoved, ServiceKept,
 	}
 }
 

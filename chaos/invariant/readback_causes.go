@@ -172,14 +172,17 @@ func isServedFromCache(f readback.Finding) bool {
 
 func restarts(f history.Fault, node int) bool { return f.Kind.EndsNodes() && f.Has(node) }
 
+func fallsBehind(f history.Fault, node int) bool {
+	return (f.Kind == cluster.Pause || f.Kind.OfNetwork()) && f.Has(node)
+}
+
 // replaysLogs reports whether a node may get several writes of an item at once, because of a fault.
 //
 // Nacos has separate Raft logs for services, for persistent instances and for the metadata of instances. A node applies those logs side
 // by side, so it can apply the writes in another order than they were made. After a restart, that holds for all earlier writes.
 // A node that was paused or cut off only catches up on the writes that it has missed.
 func (e examination) replaysLogs(f readback.Finding, fault history.Fault, node int) bool {
-	fallsBehind := (fault.Kind == cluster.Pause || fault.Kind.OfNetwork()) && fault.Has(node)
-	return restarts(fault, node) || (fallsBehind && fault.Start <= f.WrittenAt-e.Offset)
+	return restarts(fault, node) || (fallsBehind(fault, node) && fault.Start <= f.WrittenAt-e.Offset)
 }
 
 // follows reports whether the wrong answers have begun after a fault that has affected their node in some way. No fault explains

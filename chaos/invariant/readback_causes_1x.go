@@ -22,6 +22,8 @@ const (
 	HealthOfUpdate = "health-of-update"
 	// ClusterRemoved means that some nodes lack a cluster of a service whose settings were changed soon after a registration.
 	ClusterRemoved = "cluster-removed"
+	// ServiceKept means that a node keeps a service that was deleted while the node was paused or cut off.
+	ServiceKept = "service-kept"
 )
 
 // causesOn1x come from the way in which Nacos 1.x keeps services in memory. On later lines, the same findings have other causes,
@@ -62,5 +64,12 @@ var causesOn1x = []knownCause{
 	{ClusterRemoved, func(_ examination, f readback.Finding) bool {
 		lacksCluster := differsInPresence(f) || differsOnlyIn(f, "clusterCount", "ipCount", "healthyInstanceCount")
 		return f.Item.IsEphemeral && wrote(f, "register") && wrote(f, "update-service") && lacksCluster
+	}},
+	{ServiceKept, func(e examination, f readback.Finding) bool {
+		// A node applies the deletion only after a write of its own, which fails while the node knows no leader.
+		missesWrite := func(fault history.Fault, node int) bool {
+			return fallsBehind(fault, node) && fault.Start <= f.WrittenAt-e.Offset && f.WrittenAt-e.Offset <= fault.End
+		}
+		return endsWith(f, "delete-service") && f.Code == readback.Differs && differsInPresence(f) && e.follows(f, missesWrite)
 	}},
 }

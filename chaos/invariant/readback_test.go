@@ -187,6 +187,14 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 				on2x, afterWrites("register"), afterWrites("update-service"), anyItem, withCode(readback.NotShown), differingIn("protectThreshold"),
 			},
 		},
+		ServiceKept: {
+			given: edits{writtenDuring(fault(cluster.Partition)), on1x, afterWrites("delete-service")},
+			still: edits{writtenAt(20), func(e *examination, _ *readback.Finding) { e.Faults[0].Kind = cluster.Pause }},
+			not: edits{
+				on2x, afterWrites("deregister"), afterWrites("delete-service", "create-service"), writtenAt(9), writtenAt(21),
+				withCode(readback.NotShown), differingIn("protectThreshold"), inFinding(func(f *readback.Finding) { f.Suspects = []int{1} }),
+			},
+		},
 		HistoryIDDiffers: {
 			given: edits{byRead("get-history"), inHistory(faultOn(1))},
 			not:   edits{byRead("list-history"), writtenBy(2)},

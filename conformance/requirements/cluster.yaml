@@ -162,6 +162,14 @@ requirements:
         chaos: [{invariant: read-back, code: cluster-removed}]
         workaround: Wait some seconds between the first registration in a cluster and an update of its service.
         sources: [measured on 1.4.8, "the source of 1.4.8, Service.remvDeadClusters"]
+      - id: deleted-service-stays
+        versions: ["1.4"]
+        only: [cluster]
+        simulatedIn: []
+        effect: A node that was paused or cut off can keep a service that was deleted meanwhile.
+        chaos: [{invariant: read-back, code: service-kept}]
+        workaround: Delete the service again through that node.
+        sources: [measured on 1.4.8, "the source of 1.4.8, ServiceManager.onDelete"]
       - id: quota-not-copied
         versions: [2.0..3.3.0-SNAPSHOT]
         only: [cluster, embedded-storage]

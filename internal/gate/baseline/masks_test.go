@@ -205,6 +205,13 @@ func TestTheOwnDataOfAnUnrecordedRouteCountsWhateverItsNames(t *testing.T) {
 	}
 }
 
+func TestTheResponseTimesOfHealthChecksDifferOnlyAcrossNodes(t *testing.T) {
+	for _, isAcrossNodes := range []bool{true, false} {
+		e := example{body: `{"checkRTNormalized":$}`, old: "2417", reader: Reader{IsAcrossNodes: isAcrossNodes}}
+		NewWithT(t).Expect(e.agreesWith("3980")).To(Equal(isAcrossNodes))
+	}
+}
+
 func TestOnlySomeReadsAreOfOneNode(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(IsOfOneNode("get-client.v2")).To(BeTrue())
