@@ -104,9 +104,10 @@ func (it *item) hasStateOf(c *testcase.Case) bool {
 			continue
 		}
 
-		// On Nacos 1.x, the update of another port would create an instance, which then gets no heartbeats.
+		// The instance that the case changes must exist. On Nacos 1.x, an update would otherwise create one, which gets no heartbeats.
+		isChanged := needed.With["port"] == c.Step().With["port"]
 		isMade := slices.ContainsFunc(steps, func(s testcase.Step) bool {
-			return s.Route.Operation == needed.Route.Operation && s.With["port"] == needed.With["port"]
+			return s.Route.Operation == needed.Route.Operation && (!isChanged || s.With["port"] == needed.With["port"])
 		})
 		if !isMade || hasDeletion {
 			return false

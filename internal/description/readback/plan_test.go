@@ -97,7 +97,7 @@ func TestNoInstanceWaitsForAHeartbeatToBecomeHealthy(t *testing.T) {
 
 func TestAnItemWithoutTheInstanceOfACaseLacksItsState(t *testing.T) {
 	line := testcase.NewLine("1.4")
-	update := &testcase.Case{Given: line.Parse([]string{"register"})}
+	update := &testcase.Case{Given: line.Parse([]string{"register", "register port=12"})}
 
 	for step, hasState := range map[string]bool{"register": true, "register weight=2": true, "register port=12": false} {
 		it := &item{}
