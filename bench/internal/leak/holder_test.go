@@ -197,7 +197,7 @@ func TestTheLiveHeapWaitsOnlyForTheRestOfTheCleanUp(t *testing.T) {
 func TestAHeapWithoutADumpIsInDoubtOnlyIfItHasGrown(t *testing.T) {
 	errNoDump := errors.New("no dump")
 
-	// Each look has the kB of both histograms. A look without them stands for dumps that exceed the limit.
+	// Each look has the kB of both histograms. A look without them stands for dumps that exceed the limit, an empty one for a failure.
 	for name, c := range map[string]struct {
 		looks     [][]float64
 		isInDoubt bool
@@ -206,6 +206,7 @@ func TestAHeapWithoutADumpIsInDoubtOnlyIfItHasGrown(t *testing.T) {
 		"a little larger":       {[][]float64{{490_000, 520_000}}, false},
 		"smaller":               {[][]float64{{520_000, 60_000}}, false},
 		"data of the test":      {[][]float64{{60_000, 120_000}, {60_000, 60_000}}, false},
+		"no second histogram":   {[][]float64{{60_000, 520_000}, {}}, true},
 		"only the first dumped": {[][]float64{nil, {120_000, 140_000}}, true},
 	} {
 		synctest.Test(t, func(t *testing.T) {
@@ -216,6 +217,9 @@ func TestAHeapWithoutADumpIsInDoubtOnlyIfItHasGrown(t *testing.T) {
 				looks = looks[1:]
 				if look == nil {
 					return censuses{{}, {"A.more": {"byte[]": {Objects: 1e6, Bytes: 100 * mebibyte}}}}, nil
+				}
+				if len(look) == 0 {
+					return censuses{}, errors.Join(errNoHistogram, errNoDump)
 				}
 				return censuses{}, withoutDumps(compare.Rules{}, readings{{liveHeap: look[0]}, {liveHeap: look[1]}}, errNoDump)
 			})

@@ -43,7 +43,7 @@ func CompareLiveHeaps(
 			return err
 		})
 		if errs.first() != nil {
-			return censuses{}, errs.first()
+			return censuses{}, fmt.Errorf("%w: %w", errNoHistogram, errs.first())
 		}
 
 		if err := cmp.Or(counted[oldSide].checkSizeOfDump(), counted[newSide].checkSizeOfDump()); err != nil {
@@ -67,6 +67,9 @@ func CompareLiveHeaps(
 
 // errMayHaveGrown keeps the new server from passing.
 var errMayHaveGrown = errors.New("the live heap may have grown")
+
+// errNoHistogram means that nothing is known about a heap.
+var errNoHistogram = errors.New("no histogram")
 
 // withoutDumps adds errMayHaveGrown to the reason if the histograms show a larger heap. Histograms include the pools, in which two equal
 // servers can differ, so they cannot make a server worse.
@@ -129,8 +132,11 @@ func judgeLiveHeaps(
 	hadDumps := err == nil
 	poll.Sleep(ctx, time.Until(cleanedUp))
 	heaps, err = take(ctx)
-	if err != nil && hadDumps && !errors.Is(err, errMayHaveGrown) {
-		err = fmt.Errorf("%w, but the second dump has failed: %w", errMayHaveGrown, err)
+
+	// Only a reading of the same kind can take back what the first reading has shown.
+	hasSeenLess := errors.Is(err, errNoHistogram) || (err != nil && hadDumps)
+	if hasSeenLess && !errors.Is(err, errMayHaveGrown) {
+		err = fmt.Errorf("%w, but the second reading has failed: %w", errMayHaveGrown, err)
 	}
 	return heaps.level(rules), err
 }
