@@ -168,10 +168,13 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 			not:   edits{on2x, afterWrites("update"), anyItem, writtenAt(9), inFinding(func(f *readback.Finding) { f.Writer = 0 })},
 		},
 		OutdatedAfterStart: {
-			given: edits{on1x, afterWrites("delete-service"), ofItem(readback.Item{Area: description.NamingArea}), writtenAt(15)},
-			still: edits{writtenAt(9), writtenAt(30), changedLater(30)},
+			given: edits{on1x, afterWrites("update-service"), ofItem(readback.Item{Area: description.NamingArea}), writtenAt(15)},
+			still: edits{afterWrites("delete-service"), writtenAt(9), writtenAt(30), changedLater(30)},
 			not: edits{
-				changedLater(31), changedLater(30, "weight"),
+				changedLater(31), changedLater(30, "weight"), func(e *examination, f *readback.Finding) {
+					changedLater(30)(e, f)
+					afterWrites("delete-service")(e, f)
+				},
 				on2x, writtenAt(8), writtenAt(31), anyItem, withCode(readback.NotShown), inFinding(func(f *readback.Finding) { f.Suspects = []int{1} }),
 				ofItem(readback.Item{Area: description.NamingArea, IsEphemeral: true}),
 			},
