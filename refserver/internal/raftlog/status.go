@@ -102,7 +102,8 @@ func (n *Node) CatchUp(ctx context.Context) error {
 }
 
 // emptyEntryTimeout ends the wait for an entry that has arrived in a snapshot, and so has no outcome.
-const emptyEntryTimeout = 5 * time.Second
+// A member that restarts waits for three seconds, which leaves time for a second entry.
+const emptyEntryTimeout = 2 * time.Second
 
 func (n *Node) writeEmptyEntry(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, emptyEntryTimeout)
