@@ -65,7 +65,7 @@ func (c *rehearsed) rehearse(t *testing.T, servers inprocess.Options) (run *repo
 
 		o := chaos.Options{Cluster: c, Period: chaos.ExplorePeriod, Wait: time.Minute, Path: []cluster.UpgradeStep{{Version: servers.Upgrade}}}
 		if c.then != "" {
-			o.Path = append(o.Path, cluster.UpgradeStep{Version: c.then})
+			o.Path = append(o.Path, cluster.UpgradeStep{Version: c.then, Rollback: c.then == servers.Line})
 		}
 		o.Scenarios = append(o.Scenarios, chaos.Rehearsal(len(o.Path)))
 		o.Tiers = []string{"core", "complete"}
@@ -96,6 +96,17 @@ func TestARehearsalRestartsEachNodeAndThenAll(t *testing.T) {
 	g.Expect(inOneLine(run)).To(ContainSubstring("1.4.8 → 2.0.4, 3 of 3 nodes."))
 	g.Expect(inOneLine(run)).To(ContainSubstring("restarted one by one and then all together"))
 	g.Expect(inOneLine(run)).NotTo(Or(ContainSubstring("Some writes have failed"), ContainSubstring("The repair of")))
+}
+
+func TestTheNodesOf20StartTogetherBeforeARollback(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	c := &rehearsed{then: "1.4"}
+	c.whileStopped = func(*refserver.Cluster, []int) error { return c.SetUpgrade(c.then, nil) }
+
+	c.rehearse(t, inprocess.Options{Nodes: 3, Line: "1.4", Upgrade: "2.0"})
+
+	NewWithT(t).Expect(c.faults[3:7]).To(HaveExactElements("stop of node 0", "stop of node 1", "stop of node 2", "stop of nodes 0, 1, 2"))
 }
 
 func TestTheNodesOf20NeverStartTogetherOnTheWayToALaterVersion(t *testing.T) {

@@ -165,7 +165,8 @@ func (r *runner) takeSteps(ctx context.Context) error {
 			r.edit(ctx)
 		}
 		if err == nil && ctx.Err() == nil && state == ready && r.Restarts {
-			state, err = r.restart(ctx, step, index+1 == len(r.Steps))
+			isIntermediate := index+1 < len(r.Steps) && !next.Rollback
+			state, err = r.restart(ctx, step, isIntermediate)
 		}
 		if err != nil || ctx.Err() != nil || !state.allows(next) {
 			return err
@@ -200,7 +201,7 @@ func (r *runner) takeStep(ctx context.Context, index int, next cluster.UpgradeSt
 }
 
 // restart shows damage that the first start of a new version hides, such as files that it cannot read.
-func (r *runner) restart(ctx context.Context, step cluster.UpgradeStep, isLast bool) (outcome, error) {
+func (r *runner) restart(ctx context.Context, step cluster.UpgradeStep, isIntermediate bool) (outcome, error) {
 	// Nodes with double write start in the mode of 1.x again, where persistent writes are not safe.
 	if r.in1x && r.hasDoubleWrite(ctx) && !r.PersistentWrites {
 		r.workload.StopPersistentWrites(ctx)
@@ -208,7 +209,7 @@ func (r *runner) restart(ctx context.Context, step cluster.UpgradeStep, isLast b
 
 	// The runbook never starts all nodes together. So a defect of such a start does not count against an intermediate version.
 	isRisky := len(r.Nodes) > 1 && facts.MayFallBackTo1x(step.Version)
-	thenTogether := isLast || !isRisky
+	thenTogether := !isIntermediate || !isRisky
 	if !thenTogether {
 		r.rec.Fact(history.EventNote, "The nodes of "+step.Version+" were restarted only one by one. "+facts.JointStartWarning)
 	}
