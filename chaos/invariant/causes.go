@@ -30,7 +30,7 @@ const (
 	// NotNotified means that a node has missed a change of a configuration which other nodes serve, because the node that made the
 	// change ended soon afterwards.
 	NotNotified = "not-notified"
-	// HiddenAfterStart means that one node does not serve a configuration which the others serve, after all nodes were down.
+	// HiddenAfterStart means that one node does not serve a configuration which the others serve, after its start.
 	HiddenAfterStart = "hidden-after-start"
 	// HiddenAfterErase means that a node which has started without its data lacks earlier writes or a whole service, which the others serve.
 	HiddenAfterErase = "hidden-after-erase"
@@ -151,6 +151,8 @@ func isNotNotified(e examination, a history.Anomaly) bool {
 	})
 }
 
+// isHiddenAfterStart is for a node that clears the files of its cache while it applies its Raft log. It does not write those files again,
+// because it still knows their checksums. Source: nacos 2.5.1 config/server/service/dump/DumpService.java, dumpAllConfigInfoOnStartup
 func isHiddenAfterStart(e examination, a history.Anomaly) bool {
 	read := a.First()
 	w := read.Write
@@ -158,7 +160,25 @@ func isHiddenAfterStart(e examination, a history.Anomaly) bool {
 		return false
 	}
 	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
-		return f.Kind.EndsNodes() && len(f.Nodes) == e.Nodes && w.Start <= f.Start+f.Injected && f.Start <= read.Start
+		if !restarts(f, read.Node) || read.Start < f.Start {
+			return false
+		}
+		if len(f.Nodes) == e.Nodes {
+			return w.Start <= f.Start+f.Injected
+		}
+
+		// A node that does not catch up at all, or loses the configuration later, has another defect.
+		isMissedAndShown := func(other history.Entry) bool {
+			return other.Subject == w.Subject && f.Covers(other) && e.showsSinceStart(f, read.Node, other)
+		}
+		return w.Start <= f.End && !e.showsSinceStart(f, read.Node, *w) && slices.ContainsFunc(e.Writes, isMissedAndShown)
+	})
+}
+
+// showsSinceStart reports whether a node has shown the value of a write after the fault that has ended the node.
+func (e examination) showsSinceStart(f history.Fault, node int, w history.Entry) bool {
+	return w.Value != history.Absent && slices.ContainsFunc(e.Reads, func(r history.Entry) bool {
+		return r.Subject == w.Subject && r.Node == node && r.Start >= f.Start+f.Undone && r.Items[w.Key] == w.Value
 	})
 }
 

@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	. "github.com/onsi/gomega"
+
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -358,5 +360,30 @@ func TestAnEarlierReportNamesAnOverloadOnlyInItsReason(t *testing.T) {
 		if IsDueToOverload(reports.CheckResult{Verdict: verdict, Reason: describeWaiting(1)}) != expected {
 			t.Errorf("%s: expected %t", verdict, expected)
 		}
+	}
+}
+
+func TestANodeThatRestartsAloneHidesAConfigurationOnlyIfItHasCaughtUp(t *testing.T) {
+	for name, c := range map[string]struct {
+		edit edit
+		// otherAt is the second of a write of another key, and shown has what the node serves at 25 s.
+		otherAt  time.Duration
+		shown    map[string]string
+		isHidden bool
+	}{
+		"written before the kill":        {writeAt(5), 15, map[string]string{"other": "b"}, true},
+		"written during the start":       {writeAt(20), 15, map[string]string{"other": "b"}, true},
+		"written after the start":        {writeAt(21), 15, map[string]string{"other": "b"}, false},
+		"another node has restarted":     {faultOn(1), 15, map[string]string{"other": "b"}, false},
+		"it lacks all that it missed":    {writeAt(15), 15, nil, false},
+		"it has only what it had before": {writeAt(15), 9, map[string]string{"other": "b"}, false},
+		"it has only later writes":       {writeAt(15), 21, map[string]string{"other": "b"}, false},
+		"it has served it since":         {writeAt(15), 15, map[string]string{"other": "b", "key": "a"}, false},
+	} {
+		e, a := exampleWith(c.edit)
+		e.Writes = append(e.Writes, entry(reports.KindRequest, c.otherAt, history.Operation{Key: "other", Value: "b"}))
+		e.Reads = slices.Insert(e.Reads, 0, entry(reports.KindSample, 25, history.Operation{Node: 2, Items: c.shown}))
+
+		NewWithT(t).Expect(isHiddenAfterStart(e, a)).To(Equal(c.isHidden), name)
 	}
 }

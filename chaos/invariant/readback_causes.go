@@ -123,8 +123,8 @@ var causesOfFindings = []knownCause{
 		return isServedFromCache(f) && f.Code == readback.Differs && f.Node != f.Writer && e.writerEndsSoon(f)
 	}},
 	{HiddenAfterStart, func(e examination, f readback.Finding) bool {
-		restartsAll := func(fault history.Fault, _ int) bool { return fault.Kind.EndsNodes() && len(fault.Nodes) == e.Nodes }
-		return isServedFromCache(f) && f.IsRefused && f.IsOnlyNode && e.follows(f, restartsAll)
+		startsAfterWrite := func(fault history.Fault, node int) bool { return restarts(fault, node) && f.WrittenAt-e.Offset <= fault.End }
+		return isServedFromCache(f) && f.IsRefused && f.IsOnlyNode && e.follows(f, startsAfterWrite)
 	}},
 }
 

@@ -286,8 +286,9 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 				inHistory(faultOn(0, 1, 2)), byRead("get-config"), withCode(readback.NotKept),
 				inFinding(func(f *readback.Finding) { f.IsRefused = true }), inFinding(func(f *readback.Finding) { f.IsOnlyNode = true }),
 			},
+			still: edits{inHistory(), writtenAt(20)},
 			not: edits{
-				inHistory(faultOn(1, 2)), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)), byRead("search-configs"),
+				inHistory(faultOn(1)), writtenAt(21), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)), byRead("search-configs"),
 				inFinding(func(f *readback.Finding) { f.IsRefused = false }), inFinding(func(f *readback.Finding) { f.IsOnlyNode = false }),
 			},
 		},

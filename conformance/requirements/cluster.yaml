@@ -438,9 +438,9 @@ requirements:
         only: [cluster, embedded-storage]
         fixUnknown: true
         simulatedIn: []
-        effect: When all nodes start together with many changes in the Raft log, the leader may not serve the newest configurations.
+        effect: A node that starts with many changes in the Raft log may not serve some configurations that its database has.
         chaos: [{invariant: configurations, code: hidden-after-start}, {invariant: read-back, code: hidden-after-start}]
-        sources: [measured on 2.5.1]
+        sources: [measured on 2.5.1, "the source of 2.5.1, DumpService.dumpAllConfigInfoOnStartup"]
       - id: not-found-during-change
         versions: [3.0.0..3.2.2]
         fixUnknown: true
