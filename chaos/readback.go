@@ -11,7 +11,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/description/readback"
-	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -58,7 +57,7 @@ func (r *runner) awaitLoadOfNewCluster(ctx context.Context) {
 	const retryOfLoad = 30 * time.Second
 
 	first := r.Cluster.Nodes()[0]
-	mayLoad := r.size() > 1 && !first.IsReferenceNode && !first.IsReferenceProcess && !release.Is1x(first.Version)
+	mayLoad := r.size() > 1 && !first.IsReferenceNode && !first.IsReferenceProcess
 	if r.isNewCluster && mayLoad {
 		workload.Sleep(ctx, retryOfLoad)
 	}

@@ -92,9 +92,9 @@ var causesOfFindings = []knownCause{
 		// A node loads the data once, and that undoes only the writes of about one second.
 		isAtOtherMoment := func(other readback.Finding) bool {
 			isOfSameStart := other.Writer == f.Writer && (other.WrittenAt-f.WrittenAt).Abs() <= loadTime
-			return isOfSameStart && isLostChangeOfClient(other) && (other.WrittenAt-f.WrittenAt).Abs() > 2*time.Second
+			return isOfSameStart && e.isLostChangeOfClient(other) && (other.WrittenAt-f.WrittenAt).Abs() > 2*time.Second
 		}
-		return isLostChangeOfClient(f) && e.isSoonAfterStartOfAll(f.WrittenAt-e.Offset) && !slices.ContainsFunc(e.findings, isAtOtherMoment)
+		return e.isLostChangeOfClient(f) && e.isSoonAfterStartOfAll(f.WrittenAt-e.Offset) && !slices.ContainsFunc(e.findings, isAtOtherMoment)
 	}},
 	{RemovalNotLoaded, func(e examination, f readback.Finding) bool {
 		isDeletion := endsWith(f, "deregister", "deregister-persistent")
@@ -227,9 +227,12 @@ func (e examination) writerEndsSoon(f readback.Finding) bool {
 }
 
 // isLostChangeOfClient reports whether a node has not shown a write to the data that Distro copies.
-func isLostChangeOfClient(f readback.Finding) bool {
+// On 1.x, that data includes the updates of an operator.
+func (e examination) isLostChangeOfClient(f readback.Finding) bool {
 	isOfClient := endsWith(f, "register", "register-batch", "deregister", "deregister-own")
-	return f.Code == readback.NotShown && f.Item.IsEphemeral && isOfClient
+	isUpdateOn1x := e.is1x && endsWith(f, "update", "update-partly", "update-metadata", "delete-metadata")
+
+	return f.Code == readback.NotShown && f.Item.IsEphemeral && (isOfClient || isUpdateOn1x)
 }
 
 // loadTime is how long after its start a node may load the ephemeral data of another node. A node that finds no other node tries

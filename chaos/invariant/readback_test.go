@@ -239,7 +239,10 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		},
 		UndoneByLoad: {
 			given: edits{inHistory(faultOn(0, 1, 2)), afterWrites("deregister"), ephemeral, withCode(readback.NotShown), writtenAt(55)},
-			still: edits{writtenAt(10), withEarlierLoss(2), withEarlierLoss(36)},
+			still: edits{writtenAt(10), withEarlierLoss(2), withEarlierLoss(36), func(e *examination, f *readback.Finding) {
+				on1x(e, f)
+				afterWrites("update-metadata")(e, f)
+			}},
 			not: edits{
 				writtenAt(9), writtenAt(56), inHistory(faultOn(0, 1)), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)),
 				anyItem, afterWrites("update"), withCode(readback.Differs), withEarlierLoss(3),

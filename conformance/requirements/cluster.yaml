@@ -219,7 +219,7 @@ requirements:
         workaround: Register the instance again.
         sources: [measured on 2.5.1, "the source of 2.5.1, ServiceMetadataProcessor.deleteServiceMetadata"]
       - id: write-undone-after-start
-        versions: [2.0..3.3.0-SNAPSHOT]
+        versions: [1.4..3.3.0-SNAPSHOT]
         only: [cluster]
         fixUnknown: true
         simulatedIn: []
@@ -227,7 +227,7 @@ requirements:
           A node that starts before all others loads their ephemeral instances 30 s later. That undoes the changes of instances
           which the node has acknowledged in the second before.
         chaos: [{invariant: read-back, code: undone-by-load}]
-        sources: [measured on 2.5.1, "the source of 2.5.1, DistroLoadDataTask and DistroClientDataProcessor.processSnapshot"]
+        sources: [measured on 1.4.8 and 2.5.1, "the source of 2.5.1, DistroLoadDataTask and DistroClientDataProcessor.processSnapshot"]
     sources:
       - measured on 1.4.8, 2.5.1 and 3.2.2
 
