@@ -123,7 +123,9 @@ var causesOfFindings = []knownCause{
 		return isServedFromCache(f) && f.Code == readback.Differs && f.Node != f.Writer && e.writerEndsSoon(f)
 	}},
 	{HiddenAfterStart, func(e examination, f readback.Finding) bool {
-		startsAfterWrite := func(fault history.Fault, node int) bool { return restarts(fault, node) && f.WrittenAt-e.Offset <= fault.End }
+		startsAfterWrite := func(fault history.Fault, node int) bool {
+			return restarts(fault, node) && f.WrittenAt-e.Offset <= fault.End
+		}
 		return isServedFromCache(f) && f.IsRefused && f.IsOnlyNode && e.follows(f, startsAfterWrite)
 	}},
 }
