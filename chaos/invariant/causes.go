@@ -166,13 +166,26 @@ func isHiddenAfterStart(e examination, a history.Anomaly) bool {
 		if len(f.Nodes) == e.Nodes {
 			return w.Start <= f.Start+f.Injected
 		}
-
-		// A node that does not catch up at all, or loses the configuration later, has another defect.
-		isMissedAndShown := func(other history.Entry) bool {
-			return other.Subject == w.Subject && f.Covers(other) && e.showsSinceStart(f, read.Node, other)
-		}
-		return w.Start <= f.End && !e.showsSinceStart(f, read.Node, *w) && slices.ContainsFunc(e.Writes, isMissedAndShown)
+		return w.Start <= f.End && !e.showsSinceStart(f, read.Node, *w) && e.hasCaughtUpAlone(f, read.Entry)
 	})
+}
+
+// hasCaughtUpAlone reports whether the node of a read serves other data that it has missed. A node that serves none has another defect.
+func (e examination) hasCaughtUpAlone(f history.Fault, read history.Entry) bool {
+	showsAny := func(isInTime func(history.Entry) bool) bool {
+		return slices.ContainsFunc(e.Writes, func(w history.Entry) bool {
+			return w.Subject == read.Subject && isInTime(w) && e.showsSinceStart(f, read.Node, w)
+		})
+	}
+	isBeforeFault := func(w history.Entry) bool { return w.End < f.Start }
+
+	switch {
+	case !e.hidesAfterLoneStart:
+		return false
+	case f.Kind == cluster.Erase:
+		return showsAny(f.Covers) && showsAny(isBeforeFault)
+	}
+	return (f.Kind == cluster.Kill || f.Kind == cluster.Stop) && showsAny(f.Covers)
 }
 
 // showsSinceStart reports whether a node has shown the value of a write after the fault that has ended the node.

@@ -365,8 +365,7 @@ func TestAnEarlierReportNamesAnOverloadOnlyInItsReason(t *testing.T) {
 
 func TestANodeThatRestartsAloneHidesAConfigurationOnlyIfItHasCaughtUp(t *testing.T) {
 	for name, c := range map[string]struct {
-		edit edit
-		// otherAt is the second of a write of another key, and shown has what the node serves at 25 s.
+		edit     edit
 		otherAt  time.Duration
 		shown    map[string]string
 		isHidden bool
@@ -378,12 +377,31 @@ func TestANodeThatRestartsAloneHidesAConfigurationOnlyIfItHasCaughtUp(t *testing
 		"it lacks all that it missed":    {writeAt(15), 15, nil, false},
 		"it has only what it had before": {writeAt(15), 9, map[string]string{"other": "b"}, false},
 		"it has only later writes":       {writeAt(15), 21, map[string]string{"other": "b"}, false},
+		"erased, and lacks all old data": {fault(cluster.Erase), 15, map[string]string{"other": "b"}, false},
+		"upgraded":                       {fault(cluster.Upgrade), 15, map[string]string{"other": "b"}, false},
 		"it has served it since":         {writeAt(15), 15, map[string]string{"other": "b", "key": "a"}, false},
 	} {
-		e, a := exampleWith(c.edit)
-		e.Writes = append(e.Writes, entry(reports.KindRequest, c.otherAt, history.Operation{Key: "other", Value: "b"}))
-		e.Reads = slices.Insert(e.Reads, 0, entry(reports.KindSample, 25, history.Operation{Node: 2, Items: c.shown}))
+		g := NewWithT(t)
+		e, a := exampleWithOtherWrite(c.otherAt, c.shown, c.edit)
+		g.Expect(isHiddenAfterStart(e, a)).To(Equal(c.isHidden), name)
 
-		NewWithT(t).Expect(isHiddenAfterStart(e, a)).To(Equal(c.isHidden), name)
+		e.Limits = LimitsOf("2.2")
+		g.Expect(isHiddenAfterStart(e, a)).To(BeFalse(), name)
 	}
+}
+
+func TestAnErasedNodeHidesAConfigurationIfItHasOldAndNewData(t *testing.T) {
+	e, a := exampleWithOtherWrite(15, map[string]string{"other": "b", "old": "c"}, fault(cluster.Erase))
+	e.Writes = append(e.Writes, entry(reports.KindRequest, 1, history.Operation{Key: "old", Value: "c"}))
+
+	NewWithT(t).Expect(isHiddenAfterStart(e, a)).To(BeTrue())
+}
+
+// exampleWithOtherWrite adds a write of the key "other" at some second, and what node 2 serves at 25 s.
+func exampleWithOtherWrite(second time.Duration, shown map[string]string, edits ...edit) (examination, history.Anomaly) {
+	e, a := exampleWith(edits...)
+	e.Writes = append(e.Writes, entry(reports.KindRequest, second, history.Operation{Key: "other", Value: "b"}))
+	e.Reads = slices.Insert(e.Reads, 0, entry(reports.KindSample, 25, history.Operation{Node: 2, Items: shown}))
+
+	return e, a
 }

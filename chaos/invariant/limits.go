@@ -20,11 +20,14 @@ type Limits struct {
 	CopyExpiry time.Duration
 
 	is1x bool
+	// hidesAfterLoneStart is true for the line on which a node was seen to hide configurations after it had restarted alone.
+	hidesAfterLoneStart bool
 }
 
 // LimitsOf returns the limits of a release line.
 func LimitsOf(line string) Limits {
 	l := Limits{Replication: 15 * time.Second, Recovery: 30 * time.Second, Detection: 25 * time.Second, CopyExpiry: 190 * time.Second}
+	l.hidesAfterLoneStart = line == "2.5"
 	if line == "1.4" {
 		l.Recovery = 45 * time.Second
 		l.CopyExpiry = 60 * time.Second

@@ -124,7 +124,8 @@ var causesOfFindings = []knownCause{
 	}},
 	{HiddenAfterStart, func(e examination, f readback.Finding) bool {
 		startsAfterWrite := func(fault history.Fault, node int) bool {
-			return restarts(fault, node) && f.WrittenAt-e.Offset <= fault.End
+			mayHide := len(fault.Nodes) == e.Nodes || e.hidesOtherConfigurations(node)
+			return restarts(fault, node) && mayHide && f.WrittenAt-e.Offset <= fault.End
 		}
 		return isServedFromCache(f) && f.IsRefused && f.IsOnlyNode && e.follows(f, startsAfterWrite)
 	}},
@@ -211,6 +212,15 @@ func (e examination) isLostByWriter(f readback.Finding) bool {
 		return node == f.Writer && (restarts(fault, node) || e.MissesSnapshot(fault, node))
 	}
 	return !e.follows(f, replacesDatabase)
+}
+
+// hidesOtherConfigurations reports whether the invariant configurations sees the same defect at a node. Its frequent writes
+// tell that defect from a node that has not caught up, which the few writes of the read-back cannot do.
+func (e examination) hidesOtherConfigurations(node int) bool {
+	return slices.ContainsFunc(e.Anomalies, func(a history.Anomaly) bool {
+		read := a.First()
+		return read.Kind == history.Configurations && read.Node == node && isHiddenAfterStart(e, a)
+	})
 }
 
 // hasRestartedAny is for the results of health checks, which one node sends to all nodes.

@@ -50,8 +50,8 @@ var causesOn1x = []knownCause{
 			}
 
 			// A node that has missed the creation of an item lacks that item after later writes too.
-			isDeleted := endsWith(f, "delete-service", "deregister")
-			missesCreation := wasDownAt(f.CreatedAt) && !isDeleted && differsInPresence(f)
+			mayKeepDeleted := endsWith(f, "delete-service", "deregister") && !f.IsRefused
+			missesCreation := wasDownAt(f.CreatedAt) && !mayKeepDeleted && differsInPresence(f)
 			return restarts(fault, node) && fault.Kind != cluster.Erase && (wasDownAt(f.WrittenAt) || missesCreation || f.Write == "")
 		}
 

@@ -96,6 +96,16 @@ func withEarlierLoss(seconds time.Duration) findingEdit {
 	}
 }
 
+// besideHiddenConfiguration is for a node that has restarted alone, and lacks one of the configurations that the other clients publish.
+func besideHiddenConfiguration(e *examination, _ *readback.Finding) {
+	*e, _ = exampleWithOtherWrite(15, map[string]string{"other": "b"})
+	e.Offset = logOffset
+
+	for _, each := range slices.Concat(e.Writes, e.Reads) {
+		each.Kind = history.Configurations
+	}
+}
+
 func on1x(e *examination, _ *readback.Finding) { e.Limits = LimitsOf("1.4") }
 func on2x(e *examination, _ *readback.Finding) { e.Limits = LimitsOf("2.5") }
 
@@ -289,9 +299,9 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 				inHistory(faultOn(0, 1, 2)), byRead("get-config"), withCode(readback.NotKept),
 				inFinding(func(f *readback.Finding) { f.IsRefused = true }), inFinding(func(f *readback.Finding) { f.IsOnlyNode = true }),
 			},
-			still: edits{inHistory(), writtenAt(20)},
+			still: edits{besideHiddenConfiguration, writtenAt(20)},
 			not: edits{
-				inHistory(faultOn(1)), writtenAt(21), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)), byRead("search-configs"),
+				inHistory(), inHistory(faultOn(1, 2)), writtenAt(21), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)), byRead("search-configs"),
 				inFinding(func(f *readback.Finding) { f.IsRefused = false }), inFinding(func(f *readback.Finding) { f.IsOnlyNode = false }),
 			},
 		},
