@@ -65,8 +65,8 @@ func (x *examination) explainMissing(ctx context.Context, level Level, wanted mo
 		x.add(Problem, "config-not-served", "The configuration is in the database, but the server does not serve it.",
 			evidence+" Administrators see it there.",
 			"Publish it again in the console. Servers do not notice rows that were written to the database directly until they restart. "+
-				"After all nodes of a cluster with embedded storage have restarted together, one node can lack recently published "+
-				"configurations (measured with 2.5.1): restart that node alone. "+
+				"In a cluster with embedded storage, a node that has restarted can lack recently published "+
+				"configurations (measured with 2.5.1): restart that node again. "+
 				"If it stays so, look at config-dump.log and at the free space of the disk.")
 		return true
 	}

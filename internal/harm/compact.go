@@ -15,7 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// When all nodes of a cluster with embedded storage start together, the leader replays its Raft log and then deletes the files from
+// A starting node of a cluster with embedded storage replays its Raft log, and meanwhile deletes the files from
 // which it serves configurations. With many changes in the log, it does not write those files again. A Raft snapshot ends that risk.
 // Source: nacos 2.5.1 EmbeddedDumpService.init and ConfigCacheService.dumpWithMd5; measured on 2.5.1.
 
@@ -38,10 +38,10 @@ func (c Compaction) Sentence() string {
 	switch c {
 	case NotCompacted:
 		return "The changes stay in the Raft log of the embedded storage for up to 30 minutes. " +
-			"Until then restart only one node at a time, or a node may not serve your newest configurations."
+			"Until then, a node that restarts may not serve your newest configurations."
 	case Requested:
 		return "Each node was told to write a Raft snapshot, so that a restart does not replay the changes of this run. " +
-			"Nacos 3 reports a snapshot that fails only in alipay-jraft.log: look there before you restart all nodes at once within 30 minutes."
+			"Nacos 3 reports a snapshot that fails only in alipay-jraft.log: look there before you restart a node within 30 minutes."
 	case Compacted:
 		return "Each node has written a Raft snapshot, so a restart does not replay the changes of this run."
 	}
