@@ -16,6 +16,7 @@ func OfJobs() (all []Mutant) {
 	withoutKey := []behaviour.JobDefect{behaviour.DoesNotRun}
 	byName := []behaviour.JobDefect{behaviour.DoesNotRun, behaviour.IgnoresNamespace, behaviour.IgnoresGroup}
 	byCluster := append(slices.Clone(byName), behaviour.IgnoresCluster)
+	inOneNamespace := []behaviour.JobDefect{behaviour.DoesNotRun, behaviour.IgnoresGroup, behaviour.IgnoresCluster}
 	ofStoredData := []behaviour.JobDefect{behaviour.RunsAfterRestart}
 
 	add := func(id, checks string, change func(*behaviour.Behaviour)) {
@@ -30,7 +31,8 @@ func OfJobs() (all []Mutant) {
 		checks  string
 	}{
 		{behaviour.BeatCheck, byCluster, naming + "heartbeats"},
-		{behaviour.HealthCheck, byCluster, naming + "tcp-check"},
+		{behaviour.HealthCheck, inOneNamespace, naming + "tcp-check"},
+		{behaviour.HealthCheck, []behaviour.JobDefect{behaviour.IgnoresNamespace}, naming + "http-check"},
 		{behaviour.ClientCleaner, withoutKey, naming + "silent-client"},
 		{behaviour.ServiceCleaner, byName, naming + "emptied-service"},
 		{behaviour.ServiceCleaner, ofStoredData, restarted + "unused-service"},
