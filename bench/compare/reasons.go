@@ -41,7 +41,7 @@ func (c Comparison) describeFigures(verdict Outcome) []string {
 	var lines []string
 	for _, f := range c.Figures {
 		// Figures of single operations cannot make a server better, so they would only repeat the table.
-		// A leak has a sentence of its own.
+		// The sentences of leaks are in c.leaks.
 		if f.impliedOutcome() == verdict && f.kind != leaked {
 			shown := f.inUsualUnit()
 			line := shown.Name + ": " + shown.Difference()

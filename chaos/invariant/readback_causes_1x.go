@@ -67,7 +67,7 @@ var causesOn1x = []knownCause{
 		return f.Item.IsEphemeral && wrote(f, "register") && wrote(f, "update-service") && lacksCluster
 	}},
 	{ServiceKept, func(e examination, f readback.Finding) bool {
-		// A node applies the deletion only after a write of its own, which fails while the node knows no leader.
+		// Each node first deletes the instances of the service through Raft, which fails while the node knows no leader.
 		missesWrite := func(fault history.Fault, node int) bool {
 			return fallsBehind(fault, node) && fault.Start <= f.WrittenAt-e.Offset && f.WrittenAt-e.Offset <= fault.End
 		}
