@@ -56,7 +56,16 @@ var causesOn1x = []knownCause{
 		}
 
 		isOfRaft := isOfSwitches || (f.Item.Area == description.NamingArea && !f.Item.IsEphemeral)
-		return isOfRaft && f.Code != readback.NotShown && e.follows(f, missesWrite)
+		if f.Code != readback.NotShown {
+			return isOfRaft && e.follows(f, missesWrite)
+		}
+
+		// The starting node can miss a write that it has acknowledged itself, because it forwards the writes of instances to the node
+		// that is responsible for their service.
+		forwardsWhileStarting := func(fault history.Fault, node int) bool {
+			return missesWrite(fault, node) && fault.Start+fault.Undone <= f.WrittenAt-e.Offset && f.WrittenAt-e.Offset <= fault.End+switchTime
+		}
+		return isOfRaft && endsWith(f, "register", "register-persistent") && e.follows(f, forwardsWhileStarting)
 	}},
 	{HealthOfUpdate, func(e examination, f readback.Finding) bool {
 		isOfHealth := differsOnlyIn(f, "healthy", "valid", "healthyInstanceCount")

@@ -87,6 +87,16 @@ func changedLater(created time.Duration, differences ...string) findingEdit {
 	}
 }
 
+// notShownAt is for a write that node 2 has acknowledged, and does not show.
+func notShownAt(second time.Duration, operation string) findingEdit {
+	return func(e *examination, f *readback.Finding) {
+		f.Code = readback.NotShown
+		f.Writer = 2
+		writtenAt(second)(e, f)
+		afterWrites(operation)(e, f)
+	}
+}
+
 // withEarlierLoss adds a finding of the same kind, for a write some seconds earlier.
 func withEarlierLoss(seconds time.Duration) findingEdit {
 	return func(e *examination, f *readback.Finding) {
@@ -179,8 +189,9 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		},
 		OutdatedAfterStart: {
 			given: edits{on1x, afterWrites("update-service"), ofItem(readback.Item{Area: description.NamingArea}), writtenAt(15)},
-			still: edits{afterWrites("delete-service"), writtenAt(9), writtenAt(30), changedLater(30)},
+			still: edits{afterWrites("delete-service"), writtenAt(9), writtenAt(30), changedLater(30), notShownAt(20, "register"), notShownAt(30, "register")},
 			not: edits{
+				notShownAt(19, "register"), notShownAt(31, "register"), notShownAt(25, "update-service"),
 				changedLater(31), changedLater(30, "weight"), func(e *examination, f *readback.Finding) {
 					changedLater(30)(e, f)
 					afterWrites("delete-service")(e, f)

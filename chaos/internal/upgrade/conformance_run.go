@@ -38,8 +38,8 @@ func (r *runner) runBaselines(ctx context.Context) ([]baseline, error) {
 	}
 	deployment := harm.Examine(ctx, r.observer.Addresses())
 	if !r.IsRehearsal && deployment.StoresConfigsWithRaft() { // see undo.UncompactedChanges
-		r.scenario.ShowProgress("this cluster has embedded storage: replace one node at a time, or a node may not serve your newest " +
-			"configurations. To stop all nodes at once, use --read-only")
+		r.scenario.ShowProgress("this cluster has embedded storage: after the checks, a node that starts may not serve your newest " +
+			"configurations, above all if the nodes start together. To avoid that risk, use --read-only")
 	}
 	all[0].from1x = r.in1x
 	for node := range all {
