@@ -3,9 +3,56 @@ package chaos
 import (
 	"testing"
 
+	. "github.com/onsi/gomega"
+
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
+
+func TestOnlyATrustedRunOfTheOldBuildClearsAFailure(t *testing.T) {
+	failure := reports.CheckResult{
+		ID: "chaos.configurations.kill", Area: "kill", Verdict: reports.Fail, Symptoms: []reports.Symptom{{Code: stale, Case: "configurations"}},
+	}
+	with := func(verdict reports.Verdict, code string) reports.CheckResult {
+		return reports.CheckResult{ID: failure.ID, Area: failure.Area, Verdict: verdict, Code: code}
+	}
+	overloadIn := func(area string) reports.CheckResult {
+		return reports.CheckResult{ID: "other", Area: area, Verdict: reports.Inconclusive, Obstacle: reports.ObstacleOverload}
+	}
+
+	type checks = []reports.CheckResult
+	for name, row := range map[string]struct {
+		onOld                   checks
+		counted                 reports.Frequency
+		isCleared, isUntestable bool
+	}{
+		"the same failure":               {onOld: checks{failure}, counted: reports.Frequency{Shown: 1, Of: 1}, isCleared: true},
+		"overload in another scenario":   {onOld: checks{failure, overloadIn("pause")}, counted: reports.Frequency{Shown: 1, Of: 1}, isCleared: true},
+		"overload in the same scenario":  {onOld: checks{failure, overloadIn("kill")}},
+		"a pass":                         {onOld: checks{with(reports.Pass, "")}, counted: reports.Frequency{Of: 1}},
+		"no verdict":                     {onOld: checks{with(reports.Inconclusive, "")}},
+		"a fault that has had no effect": {onOld: checks{with(reports.Untestable, reports.NotExercised)}},
+		"a check that cannot run":        {onOld: checks{with(reports.Untestable, "")}, isUntestable: true},
+		"no such check":                  {isUntestable: true},
+	} {
+		outcome := &reports.Confirmation{Suspects: []reports.Suspect{{Check: failure.ID, Decision: reports.DecisionNotCleared}}}
+		c := control{log: &reports.Log{End: &reports.End{Confirmation: outcome}}, outcome: outcome, untestable: map[string]bool{}}
+		c.count(failure, &reports.Run{Checks: row.onOld})
+
+		g := NewWithT(t)
+		g.Expect(outcome.Suspects[0].Decision.Clears()).To(Equal(row.isCleared), name)
+		g.Expect(len(outcome.Excuses) > 0).To(Equal(row.isCleared), name)
+		g.Expect(outcome.Suspects[0].Old).To(Equal(row.counted), name)
+		g.Expect(c.untestable[failure.ID]).To(Equal(row.isUntestable), name)
+	}
+}
+
+func TestAnIncompleteRunOfTheOldBuildCountsForNothing(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(errorOfBase(&reports.Run{Stop: new(reports.RunStop)})).To(HaveOccurred())
+	g.Expect(errorOfBase(&reports.Run{Exit: reports.ExitDefect})).To(MatchError(ContainSubstring("internal error")))
+	g.Expect(errorOfBase(&reports.Run{})).To(Succeed())
+}
 
 func TestWhichSymptomsOfTheOldBuildClearAFailure(t *testing.T) {
 	type symptoms = []reports.Symptom

@@ -216,7 +216,10 @@ func (c *confirmation) withEarlierSuspects(repeated reports.Result) reports.Resu
 	}
 
 	for _, d := range earlier.Baseline.Differences {
-		isSame := func(other reports.Difference) bool { return other.Case == d.Case && other.Cause == d.Cause }
+		// The expectations may accept only one of two values.
+		isSame := func(other reports.Difference) bool {
+			return other.Case == d.Case && other.Cause == d.Cause && other.Value == d.Value
+		}
 		if !slices.ContainsFunc(repeated.Baseline.Differences, isSame) {
 			repeated.Baseline.Differences = append(repeated.Baseline.Differences, d)
 		}

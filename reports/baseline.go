@@ -105,7 +105,7 @@ func (r *Run) compareWith(b *Baseline, expectations []Expectation, confirmation 
 		c := &r.Checks[i]
 		before := b.Verdicts[c.ID]
 		c.Select = "--select " + c.ID // the command has the other flags, which must be those of the baseline
-		c.Expectation = b.standingOf(*c)
+		c.Expectation = b.standingAgainstOld(*c)
 		c.addDifferences(c.differenceOfVerdict(before, expectations))
 		c.applyDecisions(confirmation.suspectsOf(c.ID))
 		if c.Expectation.Status == Unexpected {

@@ -12,8 +12,8 @@ const (
 	noResultInBaseline = "the baseline has no result for it"
 )
 
-// standingOf makes a result expected that is not new, or that cannot be compared. The expectations have been applied.
-func (b *Baseline) standingOf(c CheckResult) Standing {
+// standingAgainstOld makes a result expected that is not new, or that cannot be compared. The expectations have been applied.
+func (b *Baseline) standingAgainstOld(c CheckResult) Standing {
 	before := b.Verdicts[c.ID]
 	known := b.Symptoms[c.ID]
 	hasUndecidedCases := c.Baseline != nil && c.Baseline.Undecided > 0

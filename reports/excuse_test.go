@@ -87,7 +87,7 @@ func TestWhatAFailureInTheBaselineExcuses(t *testing.T) {
 		"a baseline of 0.6.0":                {nil, Fail, "lost", Expected},
 	} {
 		b := &Baseline{Verdicts: map[string]Verdict{"a": Fail}, Symptoms: map[string][]Symptom{"a": c.known}}
-		found := b.standingOf(CheckResult{ID: "a", Verdict: c.verdict, Code: c.code, Expectation: Standing{Status: Unexpected}})
+		found := b.standingAgainstOld(CheckResult{ID: "a", Verdict: c.verdict, Code: c.code, Expectation: Standing{Status: Unexpected}})
 		if found.Status != c.status {
 			t.Errorf("%s: expected the status %s, found %+v", name, c.status, found)
 		}

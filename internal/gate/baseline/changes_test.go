@@ -160,7 +160,7 @@ func TestTheNewNameOfALostProperty(t *testing.T) {
 }
 
 func TestTheValueOfAChangeIsWhatMostAttemptsAnswer(t *testing.T) {
-	for values, expected := range map[string]string{"1": "1", "211": "1", "12": varies, "1122": varies, "11122": varies} {
+	for values, expected := range map[string]string{"1": "1", "211": "1", "121": "1", "112": varies, "12": varies, "1122": varies, "11122": varies} {
 		var attempts []Attempt
 		for value := range strings.SplitSeq(values, "") {
 			attempts = append(attempts, attemptOfAnswers(withBody(`{"a":`+value+`,"b":0}`)))

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
@@ -46,16 +47,16 @@ func (f *File) Value(changes []Change, attempts []Attempt) string {
 	return plaintext.Line(compare.Abbreviate(cmp.Or(strings.Join(parts, "; "), varies), longest))
 }
 
-// usualValue allows one other value, because the first attempt may have read too early.
+// usualValue returns the value of the last attempt, which has waited longest. It allows one other value, because an earlier attempt
+// may have read too early.
 func usualValue(values []string) string {
-	counts := map[string]int{}
-	for _, value := range values {
-		counts[value]++
-		if counts[value] >= len(values)-1 && 2*counts[value] > len(values) {
-			return cmp.Or(value, "a list")
-		}
+	last := values[len(values)-1]
+	equal := len(lists.Filter(values, func(value string) bool { return value == last }))
+
+	if equal < len(values)-1 || 2*equal <= len(values) {
+		return varies
 	}
-	return varies
+	return cmp.Or(last, "a list")
 }
 
 // newFacts returns the facts that have changed, with the facts that a comparison leaves out because of those changes: the content of a new

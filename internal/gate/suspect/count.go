@@ -38,6 +38,8 @@ type suspect struct {
 
 	// hasEnded is true if the server of the main run was asked again, and no longer showed the suspect.
 	hasEnded bool
+	// hasAcceptedValue is true if the expectations accept the value of the last repetition that has shown the suspect.
+	hasAcceptedValue bool
 	// replays has the result of each replay of the earlier requests.
 	replays []reports.Decision
 
@@ -131,6 +133,7 @@ func (s *suspect) learn(c reports.CheckResult) {
 	for _, d := range s.wrongAnswersIn(c) {
 		if d.Cause == s.Cause {
 			s.Value = d.Value
+			s.hasAcceptedValue = d.Accepted != ""
 			s.learnNewName(d.RenamedTo)
 			s.attempts.IsRandom = s.attempts.IsRandom || d.Attempts.IsRandom
 		}

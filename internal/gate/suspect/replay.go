@@ -24,13 +24,13 @@ func (l *List) ToAskAgain(run *reports.Run, canAsk func(check string) bool) Roun
 	return Round{Cases: casesOf(l.current), Times: 2, SequentialTimes: 1}
 }
 
-// CountAskedAgain gets the results of that round, and notes which suspects the server no longer shows each time. A suspect without a
+// CountAskedAgain gets the results of that round, and notes which suspects the server no longer shows. A suspect without a
 // result counts as still present.
 func (l *List) CountAskedAgain(results []reports.CheckResult) {
 	for _, s := range l.current {
 		asked := *s
 		asked.count(results, nil)
-		s.hasEnded = asked.New.Shown < asked.New.Of
+		s.hasEnded = asked.New.Of > 0 && asked.New.Shown == 0
 	}
 }
 
@@ -50,7 +50,18 @@ func (s *suspect) needsReplay() bool {
 	if len(s.replays) > 0 {
 		return s.Decision == Open
 	}
-	return s.Decision == reports.DecisionNotReproduced && !s.hasEnded
+	return !s.hasEnded && s.isAbsentOnFreshServer()
+}
+
+// isAbsentOnFreshServer reports whether the repetitions would let the run pass without having shown what the main run has found.
+func (s *suspect) isAbsentOnFreshServer() bool {
+	switch s.Decision {
+	case reports.DecisionVaries:
+		return s.New.Shown == 0
+	case reports.DecisionChanged: // the main run has had another value, or there would be no suspect
+		return s.hasAcceptedValue
+	}
+	return s.Decision == reports.DecisionNotReproduced
 }
 
 // CountReplay is Count for a replay. The counts of a suspect are then those of its last replay.
@@ -66,6 +77,11 @@ func (l *List) CountReplay(onNew, onOld []reports.CheckResult) {
 	for _, s := range l.current {
 		decision, _ := weigh(l.evidenceOf(s))
 		s.replays = append(s.replays, decision)
+		if decision == reports.DecisionChanged && s.hasAcceptedValue { // the change is intended, and needs no earlier requests
+			s.Decision = decision
+			continue
+		}
+
 		s.Replays = len(s.replays)
 		s.Decision = decideReplays(s.replays)
 	}

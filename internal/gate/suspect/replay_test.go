@@ -33,17 +33,73 @@ func TestOnlyAPassOnTheSameServerSavesTheReplay(t *testing.T) {
 	run := &reports.Run{Baseline: &reports.BaselineRun{}, Checks: []reports.CheckResult{failure}}
 	fresh := []reports.CheckResult{{ID: "a", Verdict: reports.Pass}}
 
-	for verdict, replayed := range map[reports.Verdict]int{reports.Pass: 0, reports.Fail: 1, reports.Inconclusive: 1} {
-		again := failure
-		again.Verdict = verdict
+	for verdicts, replayed := range map[[2]reports.Verdict]int{
+		{reports.Pass, reports.Pass}:                 0,
+		{reports.Pass, reports.Inconclusive}:         0,
+		{reports.Pass, reports.Fail}:                 1,
+		{reports.Fail, reports.Fail}:                 1,
+		{reports.Inconclusive, reports.Inconclusive}: 1,
+	} {
+		again := []reports.CheckResult{failure, failure}
+		again[0].Verdict = verdicts[0]
+		again[1].Verdict = verdicts[1]
 
 		l := NewList(&reports.Baseline{}, true)
 		l.ToAskAgain(run, func(string) bool { return true })
-		l.CountAskedAgain([]reports.CheckResult{again})
+		l.CountAskedAgain(again)
 		l.Next(run)
 		l.Count(fresh, fresh)
 
-		NewWithT(t).Expect(l.NextReplay(func(string) string { return "" }).Cases).To(HaveLen(replayed), "%s", verdict)
+		NewWithT(t).Expect(l.NextReplay(func(string) string { return "" }).Cases).To(HaveLen(replayed), "%s", verdicts)
+	}
+}
+
+func TestWhichDecisionsOfAFreshServerNeedAReplay(t *testing.T) {
+	for name, row := range map[string]struct {
+		decision   reports.Decision
+		shown      int
+		isAccepted bool
+		isReplayed bool
+	}{
+		"neither build shows it":      {reports.DecisionNotReproduced, 0, false, true},
+		"only the old build shows it": {reports.DecisionVaries, 0, false, true},
+		"both builds show it":         {reports.DecisionVaries, 1, false, false},
+		"a change":                    {reports.DecisionChanged, 8, false, false},
+		"an accepted change":          {reports.DecisionChanged, 8, true, true},
+	} {
+		s := suspect{Suspect: reports.Suspect{Decision: row.decision, New: in(row.shown, 8)}, hasAcceptedValue: row.isAccepted}
+		NewWithT(t).Expect(s.needsReplay()).To(Equal(row.isReplayed), name)
+
+		s.hasEnded = true
+		NewWithT(t).Expect(s.needsReplay()).To(BeFalse(), name)
+	}
+}
+
+func TestAnAcceptedValueOfAFreshServerHidesNoDamage(t *testing.T) {
+	damaged := answer("1", "status", "400", in(8, 8))
+	damaged.Attempts.IsLasting = true
+
+	accepted := answer("1", "status", "404", in(8, 8))
+	accepted.Fails = false
+	accepted.Accepted = "It is intended."
+
+	for _, inReplay := range []reports.Difference{damaged, accepted} {
+		l := NewList(&reports.Baseline{}, true)
+		l.current = []*suspect{ofDifference(damaged)}
+		l.Count([]reports.CheckResult{repetition(accepted)}, []reports.CheckResult{repetition()})
+
+		replays := 0
+		for len(l.NextReplay(func(string) string { return "" }).Cases) > 0 {
+			l.CountReplay([]reports.CheckResult{repetition(inReplay)}, []reports.CheckResult{repetition()})
+			replays++
+		}
+
+		g := NewWithT(t)
+		decided := l.Decided()[0]
+		g.Expect(decided.Decision).To(Equal(reports.DecisionChanged))
+		g.Expect(decided.Value).To(Equal(inReplay.Value))
+		g.Expect(replays).To(Equal(map[string]int{"400": 2, "404": 1}[inReplay.Value]))
+		g.Expect(decided.Replays > 0).To(Equal(inReplay.Fails), "only damage needs earlier requests")
 	}
 }
 

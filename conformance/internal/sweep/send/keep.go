@@ -95,17 +95,27 @@ func (col *Collector) sendOthers(ctx context.Context, cases []*testcase.Case) {
 	col.run.repeatDiffering(ctx, differing, col.keepAnd(col.record))
 	col.noteOrders(cases)
 
-	// A server that is slow in all rounds leaves cases undecided.
-	const mostRounds = 5
 	cases = slices.DeleteFunc(slices.Clone(cases), func(c *testcase.Case) bool { return !c.HasWholeAnswers() })
+	col.repeatUntilDecided(ctx, cases)
+
+	// The server may be damaged by now. What differs only in this round must be asked again too, or it would count as ended.
+	further := col.besideErrors(cases)
+	col.run.Round(ctx, further, BriefWaits, col.keepAnd(col.count))
+	col.repeatUntilDecided(ctx, further)
+
+	col.keepDecided(cases)
+}
+
+// repeatUntilDecided leaves cases undecided if the server is slow in all rounds.
+func (col *Collector) repeatUntilDecided(ctx context.Context, cases []*testcase.Case) {
+	const mostRounds = 5
+
 	pending := col.decide(cases)
 	for round := 0; round < mostRounds && len(pending) > 0; round++ {
 		col.repeat(ctx, pending)
 		col.noteOrders(pending)
 		pending = col.decide(cases)
 	}
-	col.run.Round(ctx, col.besideErrors(cases), BriefWaits, col.keepAnd(col.count))
-	col.keepDecided(cases)
 }
 
 // keepDecided adds the confirmed answers to the next baseline.
