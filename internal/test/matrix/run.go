@@ -98,7 +98,8 @@ func awaitUserData(ctx context.Context, d Deployment) (s state, err error) {
 // still be on their way to some nodes.
 //
 // It waits longer for ephemeral instances and services. A cluster can bring these back after a clean-up, where no report can know of
-// them. If they expire, they have not stayed.
+// them. If they expire, they have not stayed. It waits as long for a state that it cannot read: an instance that has come back to a
+// deleted service is in no list until it expires.
 func compareData(ctx context.Context, d Deployment, before state, cleanups []*reports.Cleanup) map[Proof]Outcome {
 	const expiryTime = 5 * time.Minute
 	began := time.Now()
@@ -109,7 +110,7 @@ func compareData(ctx context.Context, d Deployment, before state, cleanups []*re
 		if err != nil {
 			proofs[DataUnchanged] = outcomeOf(Inconclusive, err.Error())
 			proofs[LeftoversNamed] = outcomeOf(Inconclusive, err.Error())
-			return isSettled
+			return false
 		}
 		changes := changedData(before, after)
 		leftovers, mayExpire := unnamedLeftovers(before, after, cleanups)
