@@ -163,11 +163,16 @@ func (b *BaselineComparison) decideDifference(s Suspect) {
 		return
 	}
 
+	// A cause can change both the behaviour and a wording. The suspect then has only the value of the behaviour.
+	changesBehaviour := slices.ContainsFunc(b.Differences, func(d Difference) bool { return isSuspect(d) && d.Kind == ChangedBehaviour })
+
 	for i, d := range b.Differences {
 		if isSuspect(d) {
 			b.Differences[i].NeedsEarlierRequests = s.Replays > 0
 		}
-		if isSuspect(d) && d.Kind == ChangedBehaviour && s.Value != "" {
+
+		hasValue := s.Value != "" && (d.Kind == ChangedBehaviour || !changesBehaviour)
+		if isSuspect(d) && hasValue {
 			b.Differences[i].Value = s.Value
 			b.Differences[i].RenamedTo = s.RenamedTo
 		}

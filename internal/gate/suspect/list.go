@@ -46,7 +46,11 @@ func NewList(baseline *reports.Baseline, hasBase bool) *List {
 func (l *List) Next(run *reports.Run) Round {
 	var waiting []*suspect
 	for _, entry := range l.entriesOf(run) {
-		waiting = append(waiting, l.toRepeat(entry)...)
+		for _, s := range l.toRepeat(entry) {
+			if !slices.Contains(waiting, s) { // a case can have one cause with two values, and must not be counted twice
+				waiting = append(waiting, s)
+			}
+		}
 	}
 
 	// All suspects get their first round before any gets its second, so that each has the same number of repetitions.

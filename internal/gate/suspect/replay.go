@@ -64,7 +64,7 @@ func (s *suspect) isAbsentOnFreshServer() bool {
 	return s.Decision == reports.DecisionNotReproduced
 }
 
-// CountReplay is Count for a replay. The counts of a suspect are then those of its last replay.
+// CountReplay is Count for a replay. The counts of the new build are then those of the last replay.
 func (l *List) CountReplay(onNew, onOld []reports.CheckResult) {
 	for _, s := range l.current {
 		s.forgetCounts()
@@ -76,22 +76,39 @@ func (l *List) CountReplay(onNew, onOld []reports.CheckResult) {
 
 	for _, s := range l.current {
 		decision, _ := weigh(l.evidenceOf(s))
-		s.replays = append(s.replays, decision)
-		if decision == reports.DecisionChanged && s.hasAcceptedValue { // the change is intended, and needs no earlier requests
-			s.Decision = decision
-			continue
-		}
-
-		s.Replays = len(s.replays)
-		s.Decision = decideReplays(s.replays)
+		s.addReplay(decision)
 	}
 }
 
+func (s *suspect) addReplay(decision reports.Decision) {
+	isIntended := decision == reports.DecisionChanged && s.hasAcceptedValue
+	if isIntended && len(s.replays) == 0 { // it stays an accepted change, which needs no earlier requests
+		s.replays = []reports.Decision{decision}
+		s.Decision = decision
+		return
+	}
+	if isIntended { // an earlier replay has shown another value, and this replay has not
+		decision = reports.DecisionNotReproduced
+	}
+
+	s.replays = append(s.replays, decision)
+	s.Replays = len(s.replays)
+	s.Decision = decideReplays(s.replays)
+}
+
+// forgetCounts keeps the counts of an old build that has shown the suspect, because that stays true under any conditions.
 func (s *suspect) forgetCounts() {
 	s.New = reports.Frequency{}
+	for _, r := range s.races {
+		r.onNew = reports.Frequency{}
+	}
+	if s.Old.Shown > 0 {
+		return
+	}
+
 	s.Old = reports.Frequency{}
 	for _, r := range s.races {
-		*r = race{name: r.name}
+		r.onOld = reports.Frequency{}
 	}
 }
 

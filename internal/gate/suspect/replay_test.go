@@ -50,7 +50,7 @@ func TestOnlyAPassOnTheSameServerSavesTheReplay(t *testing.T) {
 		l.Next(run)
 		l.Count(fresh, fresh)
 
-		NewWithT(t).Expect(l.NextReplay(func(string) string { return "" }).Cases).To(HaveLen(replayed), "%s", verdicts)
+		NewWithT(t).Expect(l.NextReplay(onePlace).Cases).To(HaveLen(replayed), "%s", verdicts)
 	}
 }
 
@@ -83,24 +83,58 @@ func TestAnAcceptedValueOfAFreshServerHidesNoDamage(t *testing.T) {
 	accepted.Fails = false
 	accepted.Accepted = "It is intended."
 
-	for _, inReplay := range []reports.Difference{damaged, accepted} {
+	type replays = []reports.Difference
+	for name, row := range map[string]struct {
+		shown                replays
+		decision             reports.Decision
+		needsEarlierRequests bool
+	}{
+		"damage":                {replays{damaged, damaged}, reports.DecisionChanged, true},
+		"damage in two replays": {replays{damaged, accepted, damaged}, reports.DecisionChanged, true},
+		"damage once":           {replays{damaged, accepted, accepted}, reports.DecisionNotReproduced, true},
+		"no damage":             {replays{accepted}, reports.DecisionChanged, false},
+	} {
+		g := NewWithT(t)
 		l := NewList(&reports.Baseline{}, true)
 		l.current = []*suspect{ofDifference(damaged)}
 		l.Count([]reports.CheckResult{repetition(accepted)}, []reports.CheckResult{repetition()})
 
-		replays := 0
-		for len(l.NextReplay(func(string) string { return "" }).Cases) > 0 {
-			l.CountReplay([]reports.CheckResult{repetition(inReplay)}, []reports.CheckResult{repetition()})
-			replays++
+		for _, d := range row.shown {
+			g.Expect(l.NextReplay(onePlace).Cases).NotTo(BeEmpty(), name)
+			l.CountReplay([]reports.CheckResult{repetition(d)}, []reports.CheckResult{repetition()})
 		}
 
-		g := NewWithT(t)
 		decided := l.Decided()[0]
-		g.Expect(decided.Decision).To(Equal(reports.DecisionChanged))
-		g.Expect(decided.Value).To(Equal(inReplay.Value))
-		g.Expect(replays).To(Equal(map[string]int{"400": 2, "404": 1}[inReplay.Value]))
-		g.Expect(decided.Replays > 0).To(Equal(inReplay.Fails), "only damage needs earlier requests")
+		g.Expect(l.NextReplay(onePlace).Cases).To(BeEmpty(), name)
+		g.Expect(decided.Decision).To(Equal(row.decision), name)
+		g.Expect(decided.Value).To(Equal(row.shown[len(row.shown)-1].Value), name)
+		g.Expect(decided.Replays > 0).To(Equal(row.needsEarlierRequests), name)
 	}
+}
+
+func onePlace(string) string { return "" }
+
+func TestAReplayKeepsTheProofThatTheOldBuildShowsASuspect(t *testing.T) {
+	failure := failureOf("a", "never")
+
+	l := NewList(&reports.Baseline{}, true)
+	l.Next(runOf(failure))
+	l.Count([]reports.CheckResult{passed("a")}, []reports.CheckResult{failure})
+
+	g := NewWithT(t)
+	g.Expect(l.NextReplay(onePlace).Cases).To(HaveLen(1))
+	l.CountReplay([]reports.CheckResult{failure}, []reports.CheckResult{passed("a")})
+	g.Expect(l.Decided()).To(ConsistOf(HaveField("Decision", reports.DecisionVaries)))
+}
+
+func TestACaseWithTwoValuesOfOneCauseIsCountedOnce(t *testing.T) {
+	check := repetition(answer("1", "status", "400", in(1, 2)), answer("1", "status", "404", in(1, 2)))
+	check.Verdict = reports.Fail
+	check.Code = reports.Changed
+	check.Expectation.Status = reports.Unexpected
+
+	l := NewList(&reports.Baseline{}, true)
+	NewWithT(t).Expect(l.Next(runOf(check)).Cases).To(Equal(map[string][]string{"a": {"1"}}))
 }
 
 func TestSingleCasesDoNotRepeatAWholeCheck(t *testing.T) {
@@ -132,7 +166,7 @@ func TestAReplayHasEnoughAttemptsToTellTheBuildsApart(t *testing.T) {
 		l.Count(failing(0, 8), failing(0, 8))
 
 		for range mostReplays {
-			round := l.NextReplay(func(string) string { return "" })
+			round := l.NextReplay(onePlace)
 			l.CountReplay(failing(failures[0], round.Times), failing(failures[1], round.Times))
 		}
 		NewWithT(t).Expect(l.Decided()).To(ConsistOf(HaveField("Decision", decision)), "%v", failures)
