@@ -42,7 +42,7 @@ const (
 // windowSizes has the pictures that need another size than an ordinary screen.
 var windowSizes = map[string]string{
 	"changes": "1000,460",  // the README also needs room for its commands
-	"bench":   "1200,1085", // down to the end of the first row of charts
+	"bench":   "1200,990",  // down to the end of the first row of charts
 	"chaos":   "1200,1080", // down to the time axis
 }
 
