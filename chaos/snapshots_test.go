@@ -76,8 +76,10 @@ func TestAWrongSnapshotFailsTheDefaultScenarios(t *testing.T) {
 		return mutant{scenario, name, invariant.Lost, behaviour.Mutation{SnapshotOmits: data}}
 	}
 
+	// In some runs, the outdated node stores a health result for a removed instance, which brings that instance back at all nodes.
+	keptOrBack := invariant.RemovalNotLoaded + " " + invariant.Resurrected
 	always := mutant{
-		"pause", "persistent-instances", invariant.RemovalNotLoaded, behaviour.Mutation{SnapshotKeepsRemoved: behaviour.StoredPersistentInstances},
+		"pause", "persistent-instances", keptOrBack, behaviour.Mutation{SnapshotKeepsRemoved: behaviour.StoredPersistentInstances},
 	}
 	others := []mutant{
 		omits("restart", behaviour.StoredPersistentInstances, "persistent-instances"),
