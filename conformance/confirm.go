@@ -216,7 +216,7 @@ func (c *confirmation) withEarlierSuspects(repeated reports.Result) reports.Resu
 	}
 
 	for _, d := range earlier.Baseline.Differences {
-		// The expectations may accept only one of two values.
+		// An earlier value stays beside another new value, because the expectations may accept only the new value.
 		isSame := func(other reports.Difference) bool {
 			return other.Case == d.Case && other.Cause == d.Cause && other.Value == d.Value
 		}

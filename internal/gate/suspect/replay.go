@@ -96,7 +96,8 @@ func (s *suspect) addReplay(decision reports.Decision) {
 	s.Decision = decideReplays(s.replays)
 }
 
-// forgetCounts keeps the counts of an old build that has shown the suspect, because that stays true under any conditions.
+// forgetCounts resets the counts before a replay. If the old build has shown the suspect, its counts stay: they prove that the suspect
+// is not new.
 func (s *suspect) forgetCounts() {
 	s.New = reports.Frequency{}
 	for _, r := range s.races {
