@@ -64,9 +64,14 @@ func (s *suspect) isAbsentOnFreshServer() bool {
 	return s.Decision == reports.DecisionNotReproduced
 }
 
-// CountReplay is Count for a replay. The counts of the new build are then those of the last replay.
+// CountReplay is Count for a replay. The counts are then those of the last replay.
 func (l *List) CountReplay(onNew, onOld []reports.CheckResult) {
+	onFreshOld := map[*suspect]reports.Frequency{}
 	for _, s := range l.current {
+		if len(s.replays) == 0 {
+			onFreshOld[s] = s.Old
+		}
+
 		s.forgetCounts()
 		s.count(onNew, onOld)
 		if !l.hasBase { // the run of the baseline has had the same earlier requests
@@ -75,9 +80,28 @@ func (l *List) CountReplay(onNew, onOld []reports.CheckResult) {
 	}
 
 	for _, s := range l.current {
-		decision, _ := weigh(l.evidenceOf(s))
-		s.addReplay(decision)
+		s.addReplay(l.weighReplay(s, onFreshOld[s]))
 	}
+}
+
+// weighReplay returns what one replay proves. If a fresh server of the old build has shown the suspect, its attempts can prove that
+// the suspect is not new. They never prove a change: that server has not had the earlier requests, so it may show the suspect less often.
+func (l *List) weighReplay(s *suspect, onFreshOld reports.Frequency) reports.Decision {
+	evidence := l.evidenceOf(s)
+	decision, _ := weigh(evidence)
+	if onFreshOld.Shown == 0 || decision == reports.DecisionVaries {
+		return decision
+	}
+
+	evidence.Old = sum(evidence.Old, onFreshOld)
+	evidence.AllOld = sum(evidence.AllOld, onFreshOld)
+	withFreshOld, _ := weigh(evidence)
+	if withFreshOld != reports.DecisionVaries {
+		return decision
+	}
+
+	s.Old = evidence.Old
+	return withFreshOld
 }
 
 func (s *suspect) addReplay(decision reports.Decision) {
@@ -96,19 +120,15 @@ func (s *suspect) addReplay(decision reports.Decision) {
 	s.Decision = decideReplays(s.replays)
 }
 
-// forgetCounts resets the counts before a replay. If the old build has shown the suspect, its counts stay: they prove that the suspect
-// is not new.
+// forgetCounts resets what the earlier repetitions have found, so that an accepted value of theirs cannot excuse a replay.
 func (s *suspect) forgetCounts() {
 	s.New = reports.Frequency{}
+	s.Old = reports.Frequency{}
+	s.Value = ""
+	s.hasAcceptedValue = false
+
 	for _, r := range s.races {
 		r.onNew = reports.Frequency{}
-	}
-	if s.Old.Shown > 0 {
-		return
-	}
-
-	s.Old = reports.Frequency{}
-	for _, r := range s.races {
 		r.onOld = reports.Frequency{}
 	}
 }

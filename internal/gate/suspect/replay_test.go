@@ -82,17 +82,20 @@ func TestAnAcceptedValueOfAFreshServerHidesNoDamage(t *testing.T) {
 	accepted := answer("1", "status", "404", in(8, 8))
 	accepted.Fails = false
 	accepted.Accepted = "It is intended."
+	otherStatus := answer("1", "conflict", "409", in(8, 8))
 
 	type replays = []reports.Difference
 	for name, row := range map[string]struct {
 		shown                replays
 		decision             reports.Decision
+		value                string
 		needsEarlierRequests bool
 	}{
-		"damage":                {replays{damaged, damaged}, reports.DecisionChanged, true},
-		"damage in two replays": {replays{damaged, accepted, damaged}, reports.DecisionChanged, true},
-		"damage once":           {replays{damaged, accepted, accepted}, reports.DecisionNotReproduced, true},
-		"no damage":             {replays{accepted}, reports.DecisionChanged, false},
+		"damage":                {replays{damaged, damaged}, reports.DecisionChanged, "400", true},
+		"damage in two replays": {replays{damaged, accepted, damaged}, reports.DecisionChanged, "400", true},
+		"damage once":           {replays{damaged, accepted, accepted}, reports.DecisionNotReproduced, "404", true},
+		"another wrong status":  {replays{otherStatus, otherStatus}, reports.DecisionChanged, "", true},
+		"no damage":             {replays{accepted}, reports.DecisionChanged, "404", false},
 	} {
 		g := NewWithT(t)
 		l := NewList(&reports.Baseline{}, true)
@@ -107,24 +110,45 @@ func TestAnAcceptedValueOfAFreshServerHidesNoDamage(t *testing.T) {
 		decided := l.Decided()[0]
 		g.Expect(l.NextReplay(onePlace).Cases).To(BeEmpty(), name)
 		g.Expect(decided.Decision).To(Equal(row.decision), name)
-		g.Expect(decided.Value).To(Equal(row.shown[len(row.shown)-1].Value), name)
+		g.Expect(decided.Value).To(Equal(row.value), name)
 		g.Expect(decided.Replays > 0).To(Equal(row.needsEarlierRequests), name)
 	}
 }
 
 func onePlace(string) string { return "" }
 
-func TestAReplayKeepsTheProofThatTheOldBuildShowsASuspect(t *testing.T) {
+func TestTheFreshOldBuildCanClearASuspectButNotConfirmIt(t *testing.T) {
 	failure := failureOf("a", "never")
+	resultsOf := func(f reports.Frequency) []reports.CheckResult {
+		failures := slices.Repeat([]reports.CheckResult{failure}, f.Shown)
+		return append(failures, slices.Repeat([]reports.CheckResult{passed("a")}, f.Of-f.Shown)...)
+	}
 
-	l := NewList(&reports.Baseline{}, true)
-	l.Next(runOf(failure))
-	l.Count([]reports.CheckResult{passed("a")}, []reports.CheckResult{failure})
+	type replays = []struct{ onNew, onOld reports.Frequency }
+	always, never := in(16, 16), in(0, 16)
 
-	g := NewWithT(t)
-	g.Expect(l.NextReplay(onePlace).Cases).To(HaveLen(1))
-	l.CountReplay([]reports.CheckResult{failure}, []reports.CheckResult{passed("a")})
-	g.Expect(l.Decided()).To(ConsistOf(HaveField("Decision", reports.DecisionVaries)))
+	for name, row := range map[string]struct {
+		replays  replays
+		decision reports.Decision
+	}{
+		"one attempt":                  {replays{{in(1, 1), in(0, 1)}}, reports.DecisionVaries},
+		"neither build":                {replays{{never, never}}, reports.DecisionVaries},
+		"both builds":                  {replays{{always, in(13, 16)}}, reports.DecisionVaries},
+		"only the new build":           {replays{{always, never}, {always, never}}, reports.DecisionChanged},
+		"the second replay misses it":  {replays{{always, never}, {never, never}, {always, never}}, reports.DecisionChanged},
+		"the old build does not start": {replays{{always, in(0, 0)}}, reports.DecisionNotRepeated},
+	} {
+		g := NewWithT(t)
+		l := NewList(&reports.Baseline{}, true)
+		l.Next(runOf(failure))
+		l.Count(resultsOf(in(0, 8)), resultsOf(in(1, 8)))
+
+		for _, replay := range row.replays {
+			g.Expect(l.NextReplay(onePlace).Cases).To(HaveLen(1), name)
+			l.CountReplay(resultsOf(replay.onNew), resultsOf(replay.onOld))
+		}
+		g.Expect(l.Decided()).To(ConsistOf(HaveField("Decision", row.decision)), name)
+	}
 }
 
 func TestACaseWithTwoValuesOfOneCauseIsCountedOnce(t *testing.T) {
