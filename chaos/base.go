@@ -214,10 +214,20 @@ func excusesOfBase(onNew, onOld reports.CheckResult) (all []reports.Expectation)
 		}
 
 		for _, known := range append(otherForms(onOld, s), s.Known()) {
-			all = append(all, reports.Expectation{Check: onNew.ID, Verdict: reports.Fail, Symptom: known})
+			excuse := reports.Expectation{Check: onNew.ID, Verdict: reports.Fail, Symptom: known}
+			if s.IsLasting || !coversLasting(excuse, onNew) {
+				all = append(all, excuse)
+			}
 		}
 	}
 	return all
+}
+
+// coversLasting reports whether an excuse allows a symptom that has not ended. An old build that removes a dead instance late must not
+// clear a new build that never removes it.
+func coversLasting(excuse reports.Expectation, c reports.CheckResult) bool {
+	left := reports.Unexcused(c, []reports.Expectation{excuse})
+	return slices.ContainsFunc(c.Observed(), func(s reports.Symptom) bool { return s.IsLasting && !slices.Contains(left, s) })
 }
 
 // unmatched returns the symptoms of a failure that neither the known failures nor the old build excuse.

@@ -60,6 +60,8 @@ func TestWhichSymptomsOfTheOldBuildClearAFailure(t *testing.T) {
 		return reports.Symptom{Code: invariant.Lost, Case: "added items", Count: count, Total: 60}
 	}
 	late := reports.Symptom{Code: stale, Case: "configurations"}
+	never := reports.Symptom{Code: stale, Case: "configurations", IsLasting: true}
+	neverRemoved := reports.Symptom{Code: notRemoved, Case: "configurations", IsLasting: true}
 	notNotified := reports.Symptom{Code: stale, Case: "configurations", Cause: invariant.NotNotified}
 	failure := func(observed symptoms) reports.CheckResult {
 		return reports.CheckResult{ID: "chaos.configurations.kill", Requirement: "chaos.configurations", Verdict: reports.Fail, Symptoms: observed}
@@ -74,6 +76,10 @@ func TestWhichSymptomsOfTheOldBuildClearAFailure(t *testing.T) {
 		"a delay beside the same loss": {symptoms{lost(2), late}, symptoms{lost(2)}, true},
 		"a delay in place of the loss": {symptoms{late}, symptoms{lost(2)}, false},
 		"a loss beside the same delay": {symptoms{lost(2), late}, symptoms{late}, false},
+		"never in place of late":       {symptoms{never}, symptoms{late}, false},
+		"never beside the same delay":  {symptoms{late, neverRemoved}, symptoms{late}, false},
+		"late in place of never":       {symptoms{late}, symptoms{never}, true},
+		"never in both builds":         {symptoms{never}, symptoms{never}, true},
 		"without the old cause":        {symptoms{late}, symptoms{notNotified}, false},
 		"with a new cause":             {symptoms{notNotified}, symptoms{late}, false},
 		"another case":                 {symptoms{late}, symptoms{{Code: stale}}, false},

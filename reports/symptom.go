@@ -23,6 +23,8 @@ type Symptom struct {
 	// Count is the number of lost or wrong items among Total items. Both are absent if the check does not count.
 	Count int `json:"count,omitempty"`
 	Total int `json:"total,omitempty"`
+	// IsLasting is true if a chaos run has seen the symptom until the end of its scenario. Known failures ignore that.
+	IsLasting bool `json:"lasting,omitempty"`
 	// IsUnproven is true if a slow machine can explain the symptom. It needs no excuse, but gets one for the runs that prove it.
 	IsUnproven bool `json:"unproven,omitempty"`
 }

@@ -312,8 +312,8 @@ func TestAViolationHasOneSymptomUnlessAnOverloadExplainsIt(t *testing.T) {
 		symptoms []reports.Symptom
 	}{
 		{temporary, 0, []reports.Symptom{{Code: "missing", Case: string(history.HTTPInstances)}}},
-		{lasting, 0, []reports.Symptom{{Code: Lost, Case: string(history.HTTPInstances), Count: 1}}},
-		{both(lasting, inSet), 0, []reports.Symptom{{Code: Lost, Case: "added items", Count: 1, Total: 1}}},
+		{lasting, 0, []reports.Symptom{{Code: Lost, Case: string(history.HTTPInstances), Count: 1, IsLasting: true}}},
+		{both(lasting, inSet), 0, []reports.Symptom{{Code: Lost, Case: "added items", Count: 1, Total: 1, IsLasting: true}}},
 		{both(lasting, inSet), starvedShare, nil},
 		{temporary, starvedShare, nil},
 		{readOf(history.Metadata), 0, nil},

@@ -33,7 +33,7 @@ func (e examination) judgeReadBack(result readback.Result) Result {
 
 	switch {
 	case slices.ContainsFunc(unknown, e.isProven):
-		return e.describeFindings(result.Findings)
+		return withUnseen(e.describeFindings(result.Findings), unseen)
 	case len(unknown) > 0:
 		return e.describeFindings(unknown)
 	case unseen != nil:
@@ -42,6 +42,15 @@ func (e examination) judgeReadBack(result readback.Result) Result {
 		return e.describeFindings(result.Findings)
 	}
 	return Result{Verdict: reports.Pass}
+}
+
+// withUnseen adds what was not seen to a failure. The check would otherwise pass if a known failure or the old build has its findings.
+func withUnseen(failure Result, unseen *Result) Result {
+	if unseen != nil && failure.Verdict == reports.Fail {
+		failure.Symptoms = append(failure.Symptoms, reports.Symptom{Code: unseen.Code})
+		failure.Reason += "\nAlso, " + unseen.Reason
+	}
+	return failure
 }
 
 // unseenInReadBack returns why the read-back cannot pass even without a finding, or nil.
@@ -122,13 +131,7 @@ func (e examination) describeFindings(findings []readback.Finding) Result {
 
 	first := findings[0]
 	result := Result{Verdict: reports.Fail, Code: cmp.Or(e.causeOfFinding(first), first.Code), Evidence: first.Evidence}
-
-	for _, f := range findings {
-		symptom := e.symptomOf(f)
-		if e.isProven(f) && !slices.Contains(result.Symptoms, symptom) {
-			result.Symptoms = append(result.Symptoms, symptom)
-		}
-	}
+	result.Symptoms = e.symptomsOf(findings)
 
 	// One defect can show in many items, and must not push the other defects out of the reason.
 	items := map[int]bool{}
@@ -152,6 +155,27 @@ func (e examination) describeFindings(findings []readback.Finding) Result {
 
 func (e examination) isProven(f readback.Finding) bool {
 	return e.overloadBefore(Result{Evidence: f.Evidence}) == ""
+}
+
+// symptomsOf returns each symptom of the proven findings once.
+func (e examination) symptomsOf(findings []readback.Finding) (all []reports.Symptom) {
+	isLasting := map[reports.Symptom]bool{}
+	for _, f := range findings {
+		if !e.isProven(f) {
+			continue
+		}
+
+		symptom := e.symptomOf(f)
+		isLasting[symptom] = isLasting[symptom] || f.IsLasting
+		if !slices.Contains(all, symptom) {
+			all = append(all, symptom)
+		}
+	}
+
+	for i, symptom := range all {
+		all[i].IsLasting = isLasting[symptom]
+	}
+	return all
 }
 
 // symptomOf returns what an excuse for a finding must name.

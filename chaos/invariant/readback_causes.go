@@ -49,10 +49,11 @@ var causesOfFindings = []knownCause{
 		return readback.OperationOf(f.Read) == "get-switches" && e.hasLoadedSnapshot(f)
 	}},
 	{ExpiredEarly, func(e examination, f readback.Finding) bool {
-		return f.Code == readback.NotKept && f.MayExpire && e.follows(f, e.RestartsAfterSnapshot)
+		return f.Code == readback.NotKept && f.MayExpire && differsInPresence(f) && e.follows(f, e.RestartsAfterSnapshot)
 	}},
 	{BatchNotCopied, func(_ examination, f readback.Finding) bool {
-		return wrote(f, "register") && wrote(f, "register-batch")
+		single := slices.Index(f.Item.Writes, "register")
+		return single >= 0 && slices.Contains(f.Item.Writes[single:], "register-batch")
 	}},
 	{LostAfterReconnection, func(_ examination, f readback.Finding) bool {
 		return f.Item.HasNewConnection && wrote(f, "update") && differsOnlyIn(f, "weight", "enabled", "metadata")
@@ -168,6 +169,9 @@ func differsInPresence(f readback.Finding) bool {
 	hasOtherEntries := slices.ContainsFunc(f.Differences, func(d compare.Difference) bool { return d.Kind == compare.OtherEntries })
 	return f.Code != readback.NotShown && (len(f.Differences) == 0 || hasOtherEntries)
 }
+
+// differsInValues reports whether both answers have the data, with all entries of their lists.
+func differsInValues(f readback.Finding) bool { return !f.IsRefused && !differsInPresence(f) }
 
 func isServedFromCache(f readback.Finding) bool {
 	return slices.Contains([]string{"get-config", "get-tagged", "poll"}, readback.OperationOf(f.Read))

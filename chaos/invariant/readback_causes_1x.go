@@ -33,11 +33,12 @@ var causesOn1x = []knownCause{
 		// A write to an instance goes on to the node that is responsible for its service, which can be any node.
 		isForwarded := endsWith(f, "update-partly", "update-metadata", "delete-metadata")
 		isAtWriter := endsWith(f, "update-service", "update-cluster") && slices.Contains(f.Suspects, f.Writer)
-		return (isForwarded || isAtWriter) && f.HasWriteFailed && len(f.Differences) > 0
+		return (isForwarded || isAtWriter) && f.HasWriteFailed && differsInValues(f)
 	}},
 	{FailureAcknowledged, func(e examination, f readback.Finding) bool {
 		isDuringFault := !e.conditions().IsUndisturbed(f.WrittenAt, f.WrittenAt)
-		return endsWith(f, "update-metadata", "delete-metadata") && f.Item.IsPersistent && isDuringFault && slices.Contains(f.Suspects, f.Writer)
+		isOfMetadata := endsWith(f, "update-metadata", "delete-metadata") && differsInValues(f)
+		return isOfMetadata && f.Item.IsPersistent && isDuringFault && slices.Contains(f.Suspects, f.Writer)
 	}},
 	{OutdatedAfterStart, func(e examination, f readback.Finding) bool {
 		// A starting node changes from the old Raft of Nacos to JRaft only some seconds after it has begun to answer.

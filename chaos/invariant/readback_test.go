@@ -150,6 +150,7 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 	persistent := ofItem(readback.Item{IsPersistent: true})
 	ephemeral := ofItem(readback.Item{IsEphemeral: true})
 	anyItem := ofItem(readback.Item{})
+	inEntries := inFinding(func(f *readback.Finding) { f.Differences = []compare.Difference{{Kind: compare.OtherEntries}} })
 
 	for code, c := range map[string]struct{ given, still, not edits }{
 		SwitchesNotLoaded: {
@@ -159,9 +160,12 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		},
 		ExpiredEarly: {
 			given: edits{ownSnapshot, withCode(readback.NotKept), inFinding(func(f *readback.Finding) { f.MayExpire = true })},
-			not:   edits{missedSnapshot, withCode(readback.Differs), inFinding(func(f *readback.Finding) { f.MayExpire = false })},
+			not:   edits{missedSnapshot, withCode(readback.Differs), differingIn("protectThreshold"), inFinding(func(f *readback.Finding) { f.MayExpire = false })},
 		},
-		BatchNotCopied: {given: edits{afterWrites("register", "register-batch")}, not: edits{afterWrites("register"), afterWrites("register-batch")}},
+		BatchNotCopied: {
+			given: edits{afterWrites("register", "register-batch")},
+			not:   edits{afterWrites("register"), afterWrites("register-batch"), afterWrites("register-batch", "register")},
+		},
 		ClusterMetadataNotCopied: {
 			given: edits{byRead("get-service"), afterWrites("update-cluster"), differingIn("clusters[a].metadata")},
 			not: edits{
@@ -180,12 +184,13 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 				failedAt(0)(e, f)
 			}},
 			not: edits{
-				on2x, afterWrites("create-service"), differingIn(), failedAt(0), inFinding(func(f *readback.Finding) { f.HasWriteFailed = false }),
+				on2x, afterWrites("create-service"), differingIn(), inEntries, failedAt(0), inFinding(func(f *readback.Finding) { f.HasWriteFailed = false }),
 			},
 		},
 		FailureAcknowledged: {
-			given: edits{on1x, afterWrites("delete-metadata"), persistent, writtenAt(15), inFinding(func(f *readback.Finding) { f.Writer = 2 })},
-			not:   edits{on2x, afterWrites("update"), anyItem, writtenAt(9), inFinding(func(f *readback.Finding) { f.Writer = 0 })},
+			given: edits{on1x, afterWrites("delete-metadata"), persistent, writtenAt(15), writtenBy(2), differingIn("metadata")},
+			still: edits{notShownAt(15, "update-metadata")},
+			not:   edits{on2x, afterWrites("update"), anyItem, writtenAt(9), writtenBy(0), differingIn(), inEntries},
 		},
 		OutdatedAfterStart: {
 			given: edits{on1x, afterWrites("update-service"), ofItem(readback.Item{Area: description.NamingArea}), writtenAt(15)},
@@ -246,8 +251,7 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		LostInReplay: {
 			given: edits{afterWrites("delete-service", "register"), persistent},
 			still: edits{
-				writtenAt(20), writtenDuring(fault(cluster.Partition)),
-				inFinding(func(f *readback.Finding) { f.Differences = []compare.Difference{{Kind: compare.OtherEntries}} }),
+				writtenAt(20), writtenDuring(fault(cluster.Partition)), inEntries,
 				inFinding(func(f *readback.Finding) {
 					f.Item.Writes = []string{"register"}
 					f.MayBeCreatedAgain = true
@@ -394,6 +398,25 @@ func TestAKnownOrUnprovenFindingHidesNoOther(t *testing.T) {
 		result := e.judgeReadBack(readback.Result{Findings: row.findings, Unanswered: row.unanswered, HasComparedWrites: true})
 		g.Expect(result.Verdict).To(Equal(row.expected), result.Reason)
 	}
+}
+
+func TestAnExcuseForTheFindingsCoversNothingThatWasNotSeen(t *testing.T) {
+	e, finding := findingWith(byRead("get-service"), afterWrites("update-service"))
+	result := e.judgeReadBack(readback.Result{Findings: []readback.Finding{finding}, Unanswered: &reports.Event{}, HasComparedWrites: true})
+
+	g := NewWithT(t)
+	g.Expect(result.Symptoms).To(HaveExactElements(HaveField("Code", readback.Differs), HaveField("Code", "unread")))
+	g.Expect(result.Reason).To(ContainSubstring("gives no answer at the end"))
+}
+
+func TestASymptomIsLastingIfOneOfItsFindingsIs(t *testing.T) {
+	e, brief := findingWith(byRead("get-service"))
+	lasting := brief
+	lasting.IsLasting = true
+
+	g := NewWithT(t)
+	g.Expect(e.symptomsOf([]readback.Finding{brief})).To(HaveExactElements(HaveField("IsLasting", false)))
+	g.Expect(e.symptomsOf([]readback.Finding{brief, lasting, brief})).To(HaveExactElements(HaveField("IsLasting", true)))
 }
 
 func TestAKnownFailureOfOneWriteCoversNoOtherWriteWithTheSameRead(t *testing.T) {

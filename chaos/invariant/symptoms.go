@@ -2,6 +2,7 @@ package invariant
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
@@ -19,14 +20,14 @@ func (r Result) Observed() []reports.Symptom {
 	return reports.Result{Code: r.Code, Symptoms: r.Symptoms}.Observed()
 }
 
-// tally has the items that show each symptom.
+// tally has the items that show each symptom. Their value is true if they show it until the end.
 type tally map[reports.Symptom]map[item]bool
 
 func (t tally) add(s reports.Symptom, a history.Anomaly) {
 	if t[s] == nil {
 		t[s] = map[item]bool{}
 	}
-	t[s][itemOf(a)] = true
+	t[s][itemOf(a)] = t[s][itemOf(a)] || a.Lasting
 }
 
 func itemOf(a history.Anomaly) item { return item{a.First().Name, a.Key} }
@@ -37,6 +38,7 @@ func (t tally) symptoms() (all []reports.Symptom) {
 		if slices.Contains([]string{Lost, Resurrected, PresentButRefused}, s.Code) {
 			s.Count = len(items)
 		}
+		s.IsLasting = slices.Contains(slices.Collect(maps.Values(items)), true)
 		all = append(all, s)
 	}
 

@@ -255,8 +255,8 @@ requirements:
         fixUnknown: true
         simulatedIn: []
         effect: >-
-          A node that starts from a Raft snapshot can list a persistent instance without the weight and metadata that an operator has set,
-          until its service changes.
+          A node that starts from a Raft snapshot, or catches up by one, can list a persistent instance without the weight and metadata that
+          an operator has set, until its service changes.
         workaround: The values are still stored, and need no rollback. Repair the lists after each start of a node.
         chaos: [{invariant: metadata, code: hidden-after-snapshot}, {invariant: read-back, code: hidden-after-snapshot}]
         sources: [measured on 2.5.1 and 3.2.2, NamingMetadataManager.loadInstanceMetadataSnapshot is the same from 2.0.0 to the snapshot of 3.3]

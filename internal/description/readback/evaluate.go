@@ -217,52 +217,73 @@ func isRepeated(answers []entry, i int) bool {
 	return (i > 0 && isSame(answers[i-1])) || (i+1 < len(answers) && isSame(answers[i+1]))
 }
 
-// compareWith adds a finding for each node that gives another answer than the expected answer.
+// compareWith adds the findings of all nodes that give another answer than the expected answer.
 func (e *evaluation) compareWith(p period, expected entry) {
-	isWrong := func(r entry) bool { return r.Digest != expected.Digest }
-
 	var found []Finding
+	wrongNodes := map[int]bool{}
+	nodesWithDigest := map[string]int{}
+
 	for _, answers := range p.answers {
-		var shown *entry
-		for i, r := range answers {
-			isDue := e.isDue(p, r) || e.isDueSinceRestart(p, r, shown)
-			e.result.HasComparedWrites = e.result.HasComparedWrites || (isDue && expected.Digest != refused)
-
-			if !isWrong(r) {
-				shown = &answers[i]
-				continue
-			}
-
-			// A single wrong answer can be that of a busy node. The run repeats such a read.
-			if !isDue || i+1 == len(answers) || !isWrong(answers[i+1]) {
-				continue
-			}
-
-			next := answers[i+1]
-			if !e.isDue(p, next) && !e.isDueSinceRestart(p, next, shown) {
-				continue
-			}
-
-			finding := newFinding(Differs, p, expected, next)
-			finding.IsLasting = !slices.ContainsFunc(answers[i:], func(later entry) bool { return !isWrong(later) })
-			finding.From = sinceWhen(answers[:i+1], isWrong)
-			if shown != nil {
-				finding.Code = NotKept
-			}
-			found = append(found, finding)
-			break
+		for _, f := range e.findingsOfNode(p, expected, answers) {
+			found = append(found, f)
+			wrongNodes[f.Node] = true
+			nodesWithDigest[f.digest]++
 		}
 	}
 
 	// If all other nodes differ from the writer, the writer may be the node that is wrong.
-	isWriterAlone := len(found) == e.nodes-1 && !slices.ContainsFunc(found, func(f Finding) bool { return f.Node == expected.Node })
+	isWriterAlone := len(wrongNodes) == e.nodes-1 && !wrongNodes[expected.Node]
 	for _, f := range found {
-		f.IsOnlyNode = len(found) == 1
+		f.IsOnlyNode = nodesWithDigest[f.digest] == 1
 		if isWriterAlone {
 			f.Suspects = append(f.Suspects, expected.Node)
 		}
 		e.result.Findings = append(e.result.Findings, f)
 	}
+}
+
+// findingsOfNode returns a finding for the first wrong answer of a node, and for each other wrong answer that the node repeats later.
+// A known defect can explain the first answer, such as another type, and must not cover a later one, such as another content.
+func (e *evaluation) findingsOfNode(p period, expected entry, answers []entry) (found []Finding) {
+	isWrong := func(r entry) bool { return r.Digest != expected.Digest }
+	isReported := map[string]bool{}
+
+	var shown *entry
+	for i, r := range answers {
+		isDue := e.isDue(p, r) || e.isDueSinceRestart(p, r, shown)
+		e.result.HasComparedWrites = e.result.HasComparedWrites || (isDue && expected.Digest != refused)
+
+		if !isWrong(r) {
+			shown = &answers[i]
+			continue
+		}
+
+		// A single wrong answer can be that of a busy node. The run repeats such a read.
+		if !isDue || i+1 == len(answers) || !isWrong(answers[i+1]) {
+			continue
+		}
+
+		next := answers[i+1]
+		isNextDue := e.isDue(p, next) || e.isDueSinceRestart(p, next, shown)
+		isNew := len(found) == 0 || (next.Digest == r.Digest && !isReported[next.Digest])
+		if !isNextDue || !isNew {
+			continue
+		}
+
+		finding := newFinding(Differs, p, expected, next)
+		finding.IsLasting = !slices.ContainsFunc(answers[i:], func(later entry) bool { return !isWrong(later) })
+		finding.From = sinceWhen(answers[:i+1], isWrong)
+		if len(found) > 0 {
+			finding.From = sinceWhen(answers[:i+1], sameAs(r))
+		}
+		if shown != nil {
+			finding.Code = NotKept
+		}
+
+		found = append(found, finding)
+		isReported[next.Digest] = true
+	}
+	return found
 }
 
 // sinceWhen returns the time of the first read in the last row of matching reads.
@@ -294,6 +315,7 @@ func (e *evaluation) isDueSinceRestart(p period, r entry, shown *entry) bool {
 // compareNodes is for data without an expected answer. A write without an acknowledgement can take effect at any time, so the nodes
 // may differ for the time of replication.
 func (e *evaluation) compareNodes(p period) {
+	isReported := map[string]bool{}
 	for i, one := range p.answers {
 		for _, other := range p.answers[i+1:] {
 			if len(one) == 0 || len(other) == 0 {
@@ -302,7 +324,7 @@ func (e *evaluation) compareNodes(p period) {
 
 			a := one[len(one)-1]
 			b := other[len(other)-1]
-			if !e.isDue(p, a) || !e.isDue(p, b) {
+			if !e.isDue(p, a) || !e.isDue(p, b) || (isReported[a.Digest] && isReported[b.Digest]) {
 				continue
 			}
 
@@ -312,8 +334,10 @@ func (e *evaluation) compareNodes(p period) {
 				finding.From = since
 				finding.Suspects = append(finding.Suspects, a.Node)
 				finding.IsLasting = true
+
 				e.result.Findings = append(e.result.Findings, finding)
-				return
+				isReported[a.Digest] = true
+				isReported[b.Digest] = true
 			}
 		}
 	}

@@ -83,6 +83,8 @@ func TestFindings(t *testing.T) {
 		"one odd answer":                 {written{answers: [3]string{right, "20=new 30=refused 33=new", right}}, withoutFaults, ""},
 		"one odd answer of the writer":   {written{answers: [3]string{"20=refused 21=new 90=new", right, right}}, withoutFaults, ""},
 		"two odd answers":                {written{answers: [3]string{right, "20=new 30=old 33=old 40=new", right}}, withoutFaults, "not-kept 1"},
+		"a node is wrong in two ways":    {written{answers: [3]string{right, "20=old 21=old 30=odd 31=odd 40=old 41=old", right}}, withoutFaults, "differs 1, differs 1"},
+		"a wrong node is also busy":      {written{answers: [3]string{right, "20=old 21=old 30=refused 31=old", right}}, withoutFaults, "differs 1"},
 		"no node shows the write":        {written{answers: [3]string{"20=old 21=old", "20=old", "20=old"}}, withoutFaults, "not-shown 0"},
 		"a second write changes nothing": {written{mayStay: true, answers: [3]string{"20=old 21=old", "20=old", "20=old"}}, withoutFaults, ""},
 		"all nodes drop the write at once": {
@@ -106,6 +108,9 @@ func TestFindings(t *testing.T) {
 		"an unknown outcome, at no node":   {written{isUnacknowledged: true, answers: [3]string{"20=old", "20=old", "20=old"}}, withoutFaults, ""},
 		"an unknown outcome, at one node": {
 			written{isUnacknowledged: true, answers: [3]string{"20=old 90=old", right, "20=old 90=old"}}, withoutFaults, "nodes-disagree 1",
+		},
+		"an unknown outcome, with three answers": {
+			written{isUnacknowledged: true, answers: [3]string{"20=old 90=old", right, gone}}, withoutFaults, "nodes-disagree 1, nodes-disagree 2",
 		},
 		"an unknown outcome, just now": {
 			written{isUnacknowledged: true, answers: [3]string{"20=old 90=old", "20=old 80=new 90=new", "20=old 90=old"}}, withoutFaults, "",
@@ -136,6 +141,16 @@ func TestFindings(t *testing.T) {
 			NewWithT(t).Expect(strings.Join(found, ", ")).To(Equal(row.expected))
 		})
 	}
+}
+
+func TestAFurtherWrongAnswerHasItsStartAndItsNodes(t *testing.T) {
+	found := written{answers: [3]string{"20=new 90=new", "20=old 21=old 90=refused 91=refused", "20=old 21=old"}}.evaluate(t, withoutFaults)
+
+	NewWithT(t).Expect(found.Findings).To(HaveExactElements(
+		And(HaveField("Node", 1), HaveField("IsOnlyNode", false)),
+		And(HaveField("Node", 2), HaveField("IsOnlyNode", false)),
+		And(HaveField("Node", 1), HaveField("IsOnlyNode", true), HaveField("From", 90*time.Second)),
+	))
 }
 
 func TestWhatWasNotSeenIsUnknown(t *testing.T) {

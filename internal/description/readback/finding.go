@@ -34,7 +34,7 @@ type Finding struct {
 	MayExpire bool
 	// MayBeCreatedAgain is true if the service of the item may have expired before the last write.
 	MayBeCreatedAgain bool
-	// IsOnlyNode is true if all other nodes are right.
+	// IsOnlyNode is true if no other node has given this wrong answer.
 	IsOnlyNode bool
 	// From is the time of the first wrong answer. IsLasting is true if the node has not given the expected answer afterwards.
 	From      time.Duration
@@ -55,6 +55,8 @@ type Finding struct {
 	// Evidence ends with the wrong read.
 	Evidence []*reports.Event
 
+	// digest is that of the wrong answer.
+	digest string
 	// comparedWith is the node of the expected answer, and expectsRefusal is true if that answer is an error.
 	comparedWith   int
 	expectsRefusal bool
@@ -63,7 +65,8 @@ type Finding struct {
 func newFinding(code string, p period, expected, found entry) Finding {
 	f := Finding{
 		Code: code, Item: p.item.Item, Read: p.key, Node: found.Node, From: found.event.Sent, IsRefused: found.Digest == refused,
-		Suspects: []int{found.Node}, MayExpire: p.mayExpire(), comparedWith: expected.Node, expectsRefusal: expected.Digest == refused,
+		Suspects: []int{found.Node}, MayExpire: p.mayExpire(),
+		digest: found.Digest, comparedWith: expected.Node, expectsRefusal: expected.Digest == refused,
 	}
 	if !f.IsRefused && !f.expectsRefusal {
 		f.Differences = compare.Differences(found.Facts, expected.Facts)
