@@ -100,7 +100,7 @@ func (l Limits) Exceeded(h *history.History, a history.Anomaly) (history.Wrong, 
 	}
 
 	for _, o := range a.Operations {
-		if o.Start <= o.Since+l.Replication {
+		if o.Start <= o.Since+l.Replication || mayWaitForRowLock(h, o.Entry) {
 			continue
 		}
 
@@ -110,6 +110,22 @@ func (l Limits) Exceeded(h *history.History, a history.Anomaly) (history.Wrong, 
 		}
 	}
 	return history.Wrong{}, false
+}
+
+// mayWaitForRowLock reports whether an operation writes to the database during a pause that has interrupted a write of the same item.
+// The paused node keeps its connection to the database, and so the lock of that row. No other node can end that transaction.
+func mayWaitForRowLock(h *history.History, o history.Entry) bool {
+	if !o.IsWrite() || writesOf[o.Kind] != DatabaseWrites {
+		return false
+	}
+
+	return slices.ContainsFunc(h.Faults, func(f history.Fault) bool {
+		isInterrupted := func(w history.Entry) bool {
+			isUnderWay := w.Start <= f.Start+f.Injected && f.Start+f.Injected < w.End
+			return isUnderWay && f.Has(w.Node) && w.Subject == o.Subject && w.Key == o.Key
+		}
+		return f.Kind == cluster.Pause && f.Start <= o.End && o.Start < f.End && slices.ContainsFunc(h.Writes, isInterrupted)
+	})
 }
 
 // leftAsCopy reports whether an anomaly is a dead instance that has lived through a fault, so that nodes may have a copy of it

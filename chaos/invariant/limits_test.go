@@ -184,3 +184,38 @@ func TestASetCountsItsAcknowledgedWrites(t *testing.T) {
 	g.Expect(result.Reason).To(HaveSuffix("node 0 had it, node 1 had it, node 2 lacked it"))
 	g.Expect(result.isTimeless).To(BeFalse(), "a node can lag behind")
 }
+
+func TestOnlyAWriteThatAPauseHasInterruptedMayBlockItsItem(t *testing.T) {
+	// Node 2 gets a write at 9 s, and is paused from 10 s to 100 s. A write of the same configuration fails at node 0.
+	blocked := func(x *example) {
+		x.fault.Kind = cluster.Pause
+		x.fault.Undone = 90 * time.Second
+		faultAt(10)(x)
+
+		x.write = entry(reports.KindRequest, 9, history.Operation{Node: 2, Key: "key", Outcome: history.Failed})
+		x.write.End = 15 * time.Second
+		x.read = entry(reports.KindRequest, 90, history.Operation{Key: "key", Outcome: history.Failed})
+		x.write.Kind = history.Configurations
+		x.read.Kind = history.Configurations
+	}
+
+	for name, row := range map[string]struct {
+		edit      edit
+		isAllowed bool
+	}{
+		"the same item":           {both(), true},
+		"another item":            {otherKey, false},
+		"a write that has ended":  {writeAt(9), false},
+		"a write after the start": {func(x *example) { x.write.Start = 11 * time.Second }, false},
+		"a write at another node": {writeTo(1), false},
+		"a kill":                  {fault(cluster.Kill), false},
+		"after the recovery":      {readAt(131), false},
+		"a read":                  {func(x *example) { x.read.Event.Kind = reports.KindSample }, false},
+		"a write through Raft":    {both(readOf(history.Metadata), func(x *example) { x.write.Kind = history.Metadata }), false},
+	} {
+		e, a := exampleWith(blocked, row.edit)
+		if _, isExceeded := e.Exceeded(e.History, a); isExceeded == row.isAllowed {
+			t.Errorf("%s: expected that the failure is allowed: %t, found the opposite", name, row.isAllowed)
+		}
+	}
+}

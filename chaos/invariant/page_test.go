@@ -35,6 +35,8 @@ These calls must keep working. A call fails if it does not work for longer than 
 | fault | calls | where | from |
 |---|---|---|---|
 %s
+A node that is paused during a write keeps the lock of that row in the database. So other writes of that one item may fail until the pause ends.
+
 If faults overlap, only the calls of the first row must work, at nodes that have kept running.
 `
 
