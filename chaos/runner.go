@@ -260,7 +260,7 @@ func (r *runner) step(ctx context.Context, s scenario.Step, f cluster.Fault) (er
 	if problem != nil {
 		recorded.Err = problem.Error()
 	} else if (f.Kind.OfNodes() || len(s.During) > 0) && !slices.ContainsFunc(r.active, hindersStart) {
-		r.awaitNodes(ctx)
+		recorded.Deadlocked = r.awaitNodes(ctx)
 	}
 	if f.Kind == cluster.Upgrade && problem == nil {
 		recorded.Effect = r.versions(ctx, f)
@@ -308,83 +308,6 @@ func hindersStart(f cluster.Fault) bool { return f.Port != cluster.HTTPPort && !
 
 // canFailStart reports whether a correct node may end if it starts during a fault.
 func canFailStart(f cluster.Fault) bool { return f.Kind.OfDatabase() || f.Kind == cluster.FullDisk }
-
-// awaitNodes waits until all nodes answer. If one does not, the invariants report it.
-func (r *runner) awaitNodes(ctx context.Context) {
-	deadline := time.Now().Add(r.Wait)
-	for node := range r.size() {
-		why := r.awaitNode(ctx, node, deadline)
-		if why == timedOut && r.nodesMayHang {
-			r.restartHungNode(ctx, node)
-			deadline = time.Now().Add(r.Wait)
-			why = r.awaitNode(ctx, node, deadline)
-		}
-		if why != "" && why != timedOut && slices.Contains(r.hindered, node) {
-			r.startAgain(ctx, node, why)
-			deadline = time.Now().Add(r.Wait)
-			why = r.awaitNode(ctx, node, deadline)
-		}
-		if why == timedOut {
-			why = "it did not answer within " + reports.Duration(r.Wait) + " (--wait)."
-		}
-
-		if why != "" {
-			r.rec.Fact(history.EventNote, fmt.Sprintf("Node %d has not come back, so there were no further steps: %s", node, why))
-			r.ShowProgress(fmt.Sprintf("node %d has not come back: %s", node, why))
-			r.lost = true
-			return
-		}
-	}
-	r.hindered = nil
-}
-
-// startAgain does what a service manager does with a node that has given up its start during a fault. Only a node that keeps running
-// and stays useless is a failure.
-func (r *runner) startAgain(ctx context.Context, node int, why string) {
-	note := fmt.Sprintf("Node %d could not start during the fault, and was started again after it: %s", node, why)
-	r.ShowProgress(note)
-
-	start, err := r.Cluster.Inject(ctx, cluster.Fault{Kind: cluster.Kill, Nodes: []int{node}})
-	if err == nil {
-		_, err = start(context.WithoutCancel(ctx))
-	}
-	if err != nil {
-		note += " That failed: " + err.Error()
-	}
-	r.rec.Fact(history.EventNote, note)
-}
-
-// timedOut is the code with which awaitNode reports a node that shows no cause. No report has it.
-const timedOut = "timeout"
-
-// awaitNode returns why a node will not answer. It returns "" if the node answers, or if ctx ends.
-func (r *runner) awaitNode(ctx context.Context, node int, deadline time.Time) string {
-	for tries := 0; !r.workload.Answers(ctx, node) && workload.Sleep(ctx, DefaultPeriod); tries++ {
-		if tries == 4 {
-			r.ShowProgress(fmt.Sprintf("waiting up to %s for %s", reports.Duration(r.Wait), history.NodeName(node)))
-		}
-
-		why := r.ended(ctx, node)
-		if why == "" && isUpgrade(r.scenario) {
-			why = r.stoppedRaft(ctx, node)
-		}
-		if why != "" {
-			return why
-		}
-		if time.Now().After(deadline) {
-			return timedOut
-		}
-	}
-	return ""
-}
-
-// ended returns how the process of a node has ended, if the cluster knows that it has.
-func (r *runner) ended(ctx context.Context, node int) string {
-	if m, knows := r.Cluster.(cluster.Monitor); knows {
-		return m.Ended(ctx, node)
-	}
-	return ""
-}
 
 // measure records what the nodes use, if the cluster knows it.
 func (r *runner) measure(ctx context.Context) {

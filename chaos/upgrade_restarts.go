@@ -2,11 +2,9 @@ package chaos
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
@@ -43,21 +41,6 @@ func (r *runner) RestartNodes(ctx context.Context, thenTogether bool) (allCameBa
 	err = r.steps(ctx, []scenario.Step{{Fault: r.restartKind(), Nodes: "all", For: pause}})
 	r.nodesMayHang = false
 	return !r.lost, err
-}
-
-// restartHungNode does what an operator does with a node that stays at "Nacos is starting".
-func (r *runner) restartHungNode(ctx context.Context, node int) {
-	note := fmt.Sprintf("Node %d hung when all nodes started together, as Nacos can with embedded storage, and was started again.", node)
-	r.ShowProgress(note)
-
-	start, err := r.Cluster.Inject(ctx, cluster.Fault{Kind: r.restartKind(), Nodes: []int{node}})
-	if err == nil {
-		_, err = start(context.WithoutCancel(ctx))
-	}
-	if err != nil {
-		note += " That failed: " + err.Error()
-	}
-	r.rec.Fact(history.EventNote, note)
 }
 
 // stoppedRaft describes an error that has stopped a Raft group at a node, or returns "". Nacos does not recover from it without a restart.

@@ -18,6 +18,8 @@ type Fault struct {
 	Effect   cluster.Effect `json:"effect,omitempty"`
 	// Certain is true if nacos-tck runs the nodes. A command of the user may act late, and a supervisor may start nodes early.
 	Certain bool `json:"certain,omitempty"`
+	// Deadlocked are the nodes whose start after the fault has ended in a deadlock. They have got a second start.
+	Deadlocked []int `json:"deadlocked,omitempty"`
 	// Err is why the fault could not be injected or undone.
 	Err string `json:"err,omitempty"`
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // The reason codes of violations whose cause the history shows. An invariant has one of them only if it has no other violation, so
@@ -42,13 +43,15 @@ const (
 	RemovalNotLoaded = "removal-not-loaded"
 	// MissingDuringChange means that a single read over v3 has not found a configuration that was changed shortly before.
 	MissingDuringChange = "missing-during-change"
+	// DeadlockInStart means that a thread dump has shown the known deadlock of a starting node, and that its second start has worked.
+	DeadlockInStart = "deadlock-in-start"
 )
 
 // Causes returns these reason codes.
 func Causes() []string {
 	return []string{
 		LoserServed, NotForwarded, HandoverGap, CopyNotRepaired, EmptyAfterStart, BecameEphemeral, UnhealthyAfterStart, NotNotified,
-		HiddenAfterStart, HiddenAfterErase, HiddenAfterSnapshot, MissingDuringChange,
+		HiddenAfterStart, HiddenAfterErase, HiddenAfterSnapshot, MissingDuringChange, DeadlockInStart,
 		SwitchesNotLoaded, ExpiredEarly, BatchNotCopied, ClusterMetadataNotCopied, QuotaNotCopied, TypeNotCached, RemovalNotLoaded,
 		TagReturns, LostInReplay, UndoneByLoad, LostAfterReconnection, HistoryIDDiffers,
 		FailedUpdateStays, FailureAcknowledged, OutdatedAfterStart, HealthOfUpdate, ClusterRemoved, ServiceKept,
@@ -80,6 +83,29 @@ func (r rule) explaining(code string, explains filter) rule {
 		}
 
 		result.Code = code
+		return result
+	}
+	return r
+}
+
+// withoutDeadlocks returns the rule that also forbids a deadlock in the start of a node. The other violations come first.
+func (r rule) withoutDeadlocks() rule {
+	find := r.find
+	r.find = func(e examination) *Result {
+		result := find(e)
+
+		at := slices.IndexFunc(e.Faults, func(f history.Fault) bool { return len(f.Deadlocked) > 0 })
+		if at < 0 {
+			return result
+		}
+
+		if result == nil {
+			f := e.Faults[at]
+			result = violation(DeadlockInStart, []*reports.Event{f.Event},
+				"%s had a deadlock in its start after the %s, and answered only after a second start", history.NodeName(f.Deadlocked[0]), f)
+			result.isTimeless = true
+		}
+		result.Symptoms = append(result.Symptoms, reports.Symptom{Code: DeadlockInStart})
 		return result
 	}
 	return r

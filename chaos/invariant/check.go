@@ -59,7 +59,7 @@ func (i Invariant) checkRecorded(h *history.History, l Limits) Result {
 	// A violation counts even if a fault did not work, or if some data could not be read.
 	if result := i.find(e); result != nil {
 		if i.forbids != nil {
-			result.Symptoms = i.symptoms(e)
+			result.Symptoms = append(i.symptoms(e), result.Symptoms...)
 		}
 		return e.withCircumstances(*result)
 	}

@@ -212,7 +212,7 @@ func All() []Invariant {
 			Description: "Reads and writes of clients succeed at every running node.",
 			Violation:   "Requests of clients fail at a node that should be running",
 			Kinds:       slices.Concat(ofClients, []history.Kind{history.Locks, history.Requests, history.Metadata, history.Namespaces, history.Accounts}),
-			rule:        beyondLimits(failingClient).explaining(BecameEphemeral, hasBecomeEphemeral),
+			rule:        beyondLimits(failingClient).explaining(BecameEphemeral, hasBecomeEphemeral).withoutDeadlocks(),
 		},
 		{
 			Name: ReadBack, Level: reports.Must, Tier: "complete",

@@ -102,10 +102,16 @@ func (e examination) conditions() readback.Conditions {
 	}
 
 	for _, f := range faults {
-		if f.Kind.EndsNodes() {
-			down := e.Offset + f.Start
-			c.Restarts = append(c.Restarts, readback.Restart{Nodes: f.Nodes, Down: down, Started: down + f.Undone, Ready: e.Offset + f.End})
+		if !f.Kind.EndsNodes() {
+			continue
 		}
+
+		down := e.Offset + f.Start
+		restart := readback.Restart{Nodes: f.Nodes, Down: down, Started: down + f.Undone, Ready: e.Offset + f.End}
+		if len(f.Deadlocked) > 0 { // the end of the fault then says nothing about when the other nodes have loaded their data
+			restart.Ready = restart.Started
+		}
+		c.Restarts = append(c.Restarts, restart)
 	}
 	return c
 }

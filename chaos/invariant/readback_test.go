@@ -344,6 +344,9 @@ func TestTheReadBackGetsTheFaultsInTheTimesOfTheLog(t *testing.T) {
 	e, _ := findingWith(inHistory(func(x *example) { x.fault.End += time.Second }))
 	g.Expect(e.conditions().Restarts).To(Equal([]readback.Restart{{Nodes: []int{2}, Down: at(10), Started: at(20), Ready: at(21)}}))
 
+	e.Faults[0].Deadlocked = []int{2}
+	g.Expect(e.conditions().Restarts).To(HaveExactElements(HaveField("Ready", at(20))))
+
 	for _, row := range []struct {
 		kind          cluster.Kind
 		second        time.Duration

@@ -425,6 +425,17 @@ requirements:
         explore: [{differences: 'get-beta\..*\.outcome'}]
         workaround: Stop all betas on the old version, or go on to a release without the defect.
         sources: [measured on 2.5.1 and 2.5.2]
+      - id: start-ends-in-deadlock
+        versions: [2.3.0..2.5.1]
+        only: [cluster, embedded-storage]
+        fixUnknown: true
+        simulatedIn: []
+        effect: >-
+          With embedded storage, a node stays at "Nacos is starting" for good if its first query fails.
+          That can happen when a majority of the nodes start together.
+        chaos: [{invariant: availability, code: deadlock-in-start}]
+        workaround: Restart that node once more.
+        sources: [thread dumps of 2.5.1, "ConfigOpFailureAspect, which came with 2.3.0 (9561db324d)"]
       - id: notifications-end-with-node
         versions: [1.4..2.2]
         only: [cluster, mysql]

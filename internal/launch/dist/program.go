@@ -56,7 +56,7 @@ func (d *Distribution) Program(ctx context.Context, s Settings) (*process.Progra
 
 	l := launcher{release: d, java: j, settings: s}
 	program := &process.Program{
-		UsesHost: true, UsesData: true, SetMembers: setMembers, LoadedSnapshots: loadedSnapshots,
+		UsesHost: true, UsesData: true, SetMembers: setMembers, LoadedSnapshots: loadedSnapshots, ShowsDeadlock: showsDeadlock,
 		Failure: func(p process.Place) string { return failure(p, j) },
 		Command: func(p process.Place) (supervisor.Command, error) { return l.command(p, l.packed()) },
 	}

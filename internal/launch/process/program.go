@@ -55,6 +55,8 @@ type Program struct {
 	Failure func(Place) string
 	// LoadedSnapshots, if not nil, reads from the logs of a server which Raft snapshots it has loaded.
 	LoadedSnapshots func(Place) (_ []LoadedSnapshot, isKnown bool)
+	// ShowsDeadlock, if not nil, reports whether the thread dump of a JVM shows a known deadlock of its start.
+	ShowsDeadlock func(dump string) bool
 	// SetMembers, if not nil, changes the member list of a server that runs.
 	SetMembers func(p Place, members []string) error
 	// UsesHost and UsesData say whether the server listens at Place.Address, and keeps its data in Place.Data.

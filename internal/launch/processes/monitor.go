@@ -27,6 +27,11 @@ func (c *processes) LastOutput(node int) string { return c.nodes[node].Tail() }
 // Crashes implements cluster.Logger.
 func (c *processes) Crashes(node int) (lines []string, file string) { return c.nodes[node].Crashes() }
 
+// IsDeadlocked implements cluster.DeadlockObserver.
+func (c *processes) IsDeadlocked(ctx context.Context, node int) bool {
+	return c.nodes[node].IsDeadlocked(ctx)
+}
+
 // LoadedSnapshots implements cluster.SnapshotObserver.
 func (c *processes) LoadedSnapshots(node int) (all []cluster.LoadedSnapshot, isKnown bool) {
 	read := c.options.Program.LoadedSnapshots

@@ -1,0 +1,66 @@
+package chaos_test
+
+import (
+	"context"
+
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// deadlocking is a cluster whose killed nodes do not come back from their first starts.
+type deadlocking struct {
+	cluster.Cluster
+	failedStarts  int
+	showsDeadlock bool
+	// start ends the first kill.
+	start cluster.Undo
+}
+
+func (c *deadlocking) Inject(ctx context.Context, f cluster.Fault) (_ cluster.Undo, err error) {
+	if c.start == nil {
+		c.start, err = c.Cluster.Inject(ctx, f)
+	}
+
+	return func(ctx context.Context) (cluster.Effect, error) {
+		c.failedStarts--
+		if c.failedStarts >= 0 {
+			return "the node was killed", nil
+		}
+		return c.start(ctx)
+	}, err
+}
+
+func (c *deadlocking) IsDeadlocked(context.Context, int) bool { return c.showsDeadlock }
+
+func TestANodeInADeadlockFailsOneCheckAndStartsAgain(t *testing.T) {
+	for name, row := range map[string]struct {
+		cluster deadlocking
+		code    string
+	}{
+		"a deadlock":               {deadlocking{failedStarts: 1, showsDeadlock: true}, invariant.DeadlockInStart},
+		"a deadlock at each start": {deadlocking{failedStarts: 2, showsDeadlock: true}, "unavailable"},
+		"another cause":            {deadlocking{failedStarts: 1}, "unavailable"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			run := simulate(t, threeNodes, shipped(t, "kill"), func(o *chaos.Options) {
+				row.cluster.Cluster = o.Cluster
+				o.Cluster = &row.cluster
+				o.Wait = 2 * time.Minute
+			})
+
+			expectVerdict(t, run, "availability", reports.Fail, row.code)
+			if row.code == invariant.DeadlockInStart {
+				NewWithT(t).Expect(run.Checks).NotTo(ContainElement(HaveField("Verdict", reports.Inconclusive)))
+				expectVerdict(t, run, "members", reports.Pass, "")
+			}
+		})
+	}
+}

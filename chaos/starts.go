@@ -1,0 +1,140 @@
+package chaos
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/workload"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// The codes with which awaitNode reports a node that keeps running. No report has them.
+const (
+	timedOut   = "timeout"
+	deadlocked = "deadlock"
+)
+
+// threadDumpPeriod is how often a node that does not answer is examined for a deadlock. Most nodes start sooner, and get no dump.
+const threadDumpPeriod = 30 * time.Second
+
+// awaitNodes waits until all nodes answer, and returns those that had a deadlock. The invariants report both kinds of failure.
+func (r *runner) awaitNodes(ctx context.Context) (withDeadlock []int) {
+	deadline := time.Now().Add(r.Wait)
+	for node := range r.size() {
+		why := r.awaitNode(ctx, node, deadline)
+		if why == deadlocked {
+			withDeadlock = append(withDeadlock, node)
+		}
+
+		if note := r.reasonToStartAgain(node, why); note != "" {
+			r.startAgain(ctx, node, note)
+			deadline = time.Now().Add(r.Wait)
+			why = r.awaitNode(ctx, node, deadline)
+		}
+
+		if why != "" {
+			r.giveUp(node, why)
+			return withDeadlock
+		}
+	}
+
+	r.hindered = nil
+	return withDeadlock
+}
+
+// reasonToStartAgain returns a sentence if an operator or a service manager would start a node once more, or "".
+func (r *runner) reasonToStartAgain(node int, why string) string {
+	switch {
+	case why == deadlocked: // without a second start, one known defect would leave all other checks of the scenario undecided
+		return fmt.Sprintf("Node %d had a deadlock in its start, and was started again. Its log has the thread dump.", node)
+	case why == timedOut && r.nodesMayHang:
+		return fmt.Sprintf("Node %d hung when all nodes started together, as Nacos can with embedded storage, and was started again.", node)
+	case why != "" && why != timedOut && slices.Contains(r.hindered, node): // only a node that keeps running and stays useless is a failure
+		return fmt.Sprintf("Node %d could not start during the fault, and was started again after it: %s", node, why)
+	}
+	return ""
+}
+
+func (r *runner) startAgain(ctx context.Context, node int, note string) {
+	r.ShowProgress(note)
+
+	kind := cluster.Kill
+	if r.nodesMayHang {
+		kind = r.restartKind()
+	}
+
+	start, err := r.Cluster.Inject(ctx, cluster.Fault{Kind: kind, Nodes: []int{node}})
+	if err == nil {
+		_, err = start(context.WithoutCancel(ctx))
+	}
+	if err != nil {
+		note += " That failed: " + err.Error()
+	}
+	r.rec.Fact(history.EventNote, note)
+}
+
+func (r *runner) giveUp(node int, why string) {
+	switch why {
+	case timedOut:
+		why = "it did not answer within " + reports.Duration(r.Wait) + " (--wait)."
+	case deadlocked:
+		why = "its second start has ended in a deadlock."
+	}
+
+	r.rec.Fact(history.EventNote, fmt.Sprintf("Node %d has not come back, so there were no further steps: %s", node, why))
+	r.ShowProgress(fmt.Sprintf("node %d has not come back: %s", node, why))
+	r.lost = true
+}
+
+// awaitNode returns why a node will not answer. It returns "" if the node answers, or if ctx ends.
+func (r *runner) awaitNode(ctx context.Context, node int, deadline time.Time) string {
+	nextDump := time.Now().Add(threadDumpPeriod)
+
+	for tries := 0; !r.workload.Answers(ctx, node) && workload.Sleep(ctx, DefaultPeriod); tries++ {
+		if tries == 4 {
+			r.ShowProgress(fmt.Sprintf("waiting up to %s for %s", reports.Duration(r.Wait), history.NodeName(node)))
+		}
+
+		why := r.ended(ctx, node)
+		if why == "" && isUpgrade(r.scenario) {
+			why = r.stoppedRaft(ctx, node)
+		}
+		if why == "" && time.Now().After(nextDump) {
+			why = r.findDeadlock(ctx, node)
+			nextDump = time.Now().Add(threadDumpPeriod)
+		}
+		if why != "" {
+			return why
+		}
+		if time.Now().After(deadline) {
+			return timedOut
+		}
+	}
+	return ""
+}
+
+// ended returns how the process of a node has ended, if the cluster knows that it has.
+func (r *runner) ended(ctx context.Context, node int) string {
+	if m, knows := r.Cluster.(cluster.Monitor); knows {
+		return m.Ended(ctx, node)
+	}
+	return ""
+}
+
+// findDeadlock returns deadlocked or "". It examines no node of an upgrade, where a node that needs a second start is a result.
+func (r *runner) findDeadlock(ctx context.Context, node int) string {
+	observer, observes := r.Cluster.(cluster.DeadlockObserver)
+	if !observes || isUpgrade(r.scenario) {
+		return ""
+	}
+
+	isDeadlocked := observer.IsDeadlocked(ctx, node)
+	if isDeadlocked {
+		return deadlocked
+	}
+	return ""
+}
