@@ -178,7 +178,7 @@ func (c control) count(failure reports.CheckResult, old *reports.Run) {
 		return
 	}
 
-	excuses := excusesOfBase(failure, onOld)
+	excuses := excusesOfBase(failure, onOld, c.log.Expectations)
 	c.outcome.Excuses = append(c.outcome.Excuses, excuses...)
 
 	suspect := &c.outcome.Suspects[slices.IndexFunc(c.outcome.Suspects, func(s reports.Suspect) bool { return s.Check == failure.ID })]
@@ -200,34 +200,42 @@ func cannotRun(c reports.CheckResult) bool {
 // excusesOfBase returns the excuses for the symptoms that both builds have shown in a check, with the limits of a known failure.
 //
 // Only such a common symptom also covers its milder forms. By themselves, those forms can come from another defect.
-func excusesOfBase(onNew, onOld reports.CheckResult) (all []reports.Expectation) {
+func excusesOfBase(onNew, onOld reports.CheckResult, known []reports.Expectation) (all []reports.Expectation) {
 	if onOld.Verdict != reports.Fail {
 		return nil
 	}
 
 	for _, s := range onOld.Observed() {
-		isCommon := slices.ContainsFunc(onNew.Observed(), func(other reports.Symptom) bool {
-			return other.Code == s.Code && other.Cause == s.Cause && other.Case == s.Case
-		})
-		if !isCommon {
+		isCommon := slices.ContainsFunc(onNew.Observed(), isOfKind(s))
+		if !isCommon || isUnseen(s) {
 			continue
 		}
 
-		for _, known := range append(otherForms(onOld, s), s.Known()) {
-			excuse := reports.Expectation{Check: onNew.ID, Verdict: reports.Fail, Symptom: known}
-			if s.IsLasting || !coversLasting(excuse, onNew) {
-				all = append(all, excuse)
-			}
+		for _, form := range append(otherForms(onOld, s), s.Known()) {
+			all = append(all, reports.Expectation{Check: onNew.ID, Verdict: reports.Fail, Symptom: form})
 		}
 	}
-	return all
+
+	// An old build that removes a dead instance late must not clear a new build that never removes it.
+	lasting := lastingOnlyOnNew(reports.Unexcused(onNew, known), onOld.Observed())
+	return slices.DeleteFunc(all, func(excuse reports.Expectation) bool {
+		left := reports.Unexcused(onNew, []reports.Expectation{excuse})
+		return slices.ContainsFunc(lasting, func(s reports.Symptom) bool { return !slices.Contains(left, s) })
+	})
 }
 
-// coversLasting reports whether an excuse allows a symptom that has not ended. An old build that removes a dead instance late must not
-// clear a new build that never removes it.
-func coversLasting(excuse reports.Expectation, c reports.CheckResult) bool {
-	left := reports.Unexcused(c, []reports.Expectation{excuse})
-	return slices.ContainsFunc(c.Observed(), func(s reports.Symptom) bool { return s.IsLasting && !slices.Contains(left, s) })
+func isOfKind(s reports.Symptom) func(reports.Symptom) bool {
+	return func(other reports.Symptom) bool {
+		return other.Code == s.Code && other.Cause == s.Cause && other.Case == s.Case
+	}
+}
+
+// lastingOnlyOnNew returns the symptoms that have lasted to the end on the new build, and not on the old build.
+func lastingOnlyOnNew(onNew, onOld []reports.Symptom) []reports.Symptom {
+	return lists.Filter(onNew, func(s reports.Symptom) bool {
+		lastsToo := func(old reports.Symptom) bool { return old.IsLasting && isOfKind(s)(old) && old.Property == s.Property }
+		return s.IsLasting && !slices.ContainsFunc(onOld, lastsToo)
+	})
 }
 
 // unmatched returns the symptoms of a failure that neither the known failures nor the old build excuse.

@@ -6,6 +6,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -57,11 +58,13 @@ func TestAnIncompleteRunOfTheOldBuildCountsForNothing(t *testing.T) {
 func TestWhichSymptomsOfTheOldBuildClearAFailure(t *testing.T) {
 	type symptoms = []reports.Symptom
 	lost := func(count int) reports.Symptom {
-		return reports.Symptom{Code: invariant.Lost, Case: "added items", Count: count, Total: 60}
+		return reports.Symptom{Code: invariant.Lost, Case: "added items", Count: count, Total: 60, IsLasting: true}
 	}
 	late := reports.Symptom{Code: stale, Case: "configurations"}
 	never := reports.Symptom{Code: stale, Case: "configurations", IsLasting: true}
 	neverRemoved := reports.Symptom{Code: notRemoved, Case: "configurations", IsLasting: true}
+	neverNotified := reports.Symptom{Code: stale, Case: "configurations", Cause: invariant.NotNotified, IsLasting: true}
+	unread := reports.Symptom{Code: invariant.Unread}
 	notNotified := reports.Symptom{Code: stale, Case: "configurations", Cause: invariant.NotNotified}
 	failure := func(observed symptoms) reports.CheckResult {
 		return reports.CheckResult{ID: "chaos.configurations.kill", Requirement: "chaos.configurations", Verdict: reports.Fail, Symptoms: observed}
@@ -71,24 +74,47 @@ func TestWhichSymptomsOfTheOldBuildClearAFailure(t *testing.T) {
 		onNew, onOld symptoms
 		isCleared    bool
 	}{
-		"a few more items":             {symptoms{lost(9)}, symptoms{lost(2)}, true},
-		"many more items":              {symptoms{lost(30)}, symptoms{lost(2)}, false},
-		"a delay beside the same loss": {symptoms{lost(2), late}, symptoms{lost(2)}, true},
-		"a delay in place of the loss": {symptoms{late}, symptoms{lost(2)}, false},
-		"a loss beside the same delay": {symptoms{lost(2), late}, symptoms{late}, false},
-		"never in place of late":       {symptoms{never}, symptoms{late}, false},
-		"never beside the same delay":  {symptoms{late, neverRemoved}, symptoms{late}, false},
-		"late in place of never":       {symptoms{late}, symptoms{never}, true},
-		"never in both builds":         {symptoms{never}, symptoms{never}, true},
-		"without the old cause":        {symptoms{late}, symptoms{notNotified}, false},
-		"with a new cause":             {symptoms{notNotified}, symptoms{late}, false},
-		"another case":                 {symptoms{late}, symptoms{{Code: stale}}, false},
+		"a few more items":              {symptoms{lost(9)}, symptoms{lost(2)}, true},
+		"many more items":               {symptoms{lost(30)}, symptoms{lost(2)}, false},
+		"a delay beside the same loss":  {symptoms{lost(2), late}, symptoms{lost(2)}, true},
+		"a delay in place of the loss":  {symptoms{late}, symptoms{lost(2)}, false},
+		"a loss beside the same delay":  {symptoms{lost(2), late}, symptoms{late}, false},
+		"never in place of late":        {symptoms{never}, symptoms{late}, false},
+		"never beside the same delay":   {symptoms{late, neverRemoved}, symptoms{late}, false},
+		"late in place of never":        {symptoms{late}, symptoms{never}, true},
+		"never in both builds":          {symptoms{never}, symptoms{never}, true},
+		"late and never in both builds": {symptoms{late, neverNotified}, symptoms{late, neverNotified}, true},
+		"never beside the same loss":    {symptoms{lost(2), neverRemoved}, symptoms{lost(2)}, false},
+		"unread in both builds":         {symptoms{late, unread}, symptoms{late, unread}, false},
+		"without the old cause":         {symptoms{late}, symptoms{notNotified}, false},
+		"with a new cause":              {symptoms{notNotified}, symptoms{late}, false},
+		"another case":                  {symptoms{late}, symptoms{{Code: stale}}, false},
 	} {
 		onNew := failure(c.onNew)
-		left := reports.Unexcused(onNew, excusesOfBase(onNew, failure(c.onOld)))
+		left := reports.Unexcused(onNew, excusesOfBase(onNew, failure(c.onOld), nil))
 
 		if (len(left) == 0) != c.isCleared {
 			t.Errorf("%s: expected that the failure is cleared: %t, found the new symptoms %v", name, c.isCleared, left)
 		}
 	}
+}
+
+func TestALastingKnownFailureDoesNotKeepTheOldBuildFromClearingADelay(t *testing.T) {
+	late := reports.Symptom{Code: stale, Case: "configurations"}
+	neverNotified := reports.Symptom{Code: stale, Case: "configurations", Cause: invariant.NotNotified, IsLasting: true}
+
+	onOld := reports.CheckResult{ID: "chaos.configurations.kill", Verdict: reports.Fail, Symptoms: []reports.Symptom{late}}
+	onNew := onOld
+	onNew.Symptoms = []reports.Symptom{late, neverNotified}
+	known := reports.Expecting(onNew.ID, []reports.Symptom{neverNotified})
+
+	NewWithT(t).Expect(reports.Unexcused(onNew, append(excusesOfBase(onNew, onOld, known), known...))).To(BeEmpty())
+}
+
+func TestAKnownFailureExcusesWhatWasNotSeenOnlyInItsCheck(t *testing.T) {
+	check := reports.CheckResult{ID: "chaos.read-back.kill", Requirement: "chaos.read-back", Area: "kill"}
+
+	excuses := excusesFor(check, reports.Symptom{Code: invariant.Unread}, scenario.Shipped())
+
+	NewWithT(t).Expect(excuses).To(Equal([]excuse{{[]string{check.ID}, reports.KnownSymptom{Code: invariant.Unread}}}))
 }

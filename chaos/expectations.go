@@ -103,6 +103,10 @@ type excuse struct {
 
 // excusesFor returns the excuses for a symptom, and for what follows from it.
 func excusesFor(c reports.CheckResult, s reports.Symptom, scenarios []scenario.Scenario) (all []excuse) {
+	if isUnseen(s) { // in another scenario, it would hide a node that has stopped answering
+		return []excuse{{[]string{c.ID}, s.Known()}}
+	}
+
 	sameFaults := withSameFaults(c, scenarios)
 	similar := similarChecks(c, scenarios)
 
@@ -129,6 +133,11 @@ func excusesFor(c reports.CheckResult, s reports.Symptom, scenarios []scenario.S
 		)
 	}
 	return all
+}
+
+// isUnseen reports whether a symptom of a failure only says that the run has not seen something else.
+func isUnseen(s reports.Symptom) bool {
+	return s.Code == invariant.Unread || s.Code == reports.NotExercised
 }
 
 // otherForms returns the symptoms that chance can make of a symptom of an invariant. None of them is a loss.

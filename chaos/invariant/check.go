@@ -38,6 +38,9 @@ func (e examination) concerns(o history.Entry) bool { return slices.Contains(e.k
 // noData is the reason code of an invariant whose data the history lacks.
 const noData = "no-data"
 
+// Unread is the reason code for data that a node has not shown at the end.
+const Unread = "unread"
+
 // Check evaluates the invariant. It passes only if all faults had an effect, the data could be read after them, and no part of the
 // workload that it needs is missing without a declaration.
 func (i Invariant) Check(h *history.History, l Limits) Result {
@@ -159,7 +162,7 @@ func (e examination) unread() *Result {
 }
 
 func unreadResult(read history.Entry) *Result {
-	result := &Result{Verdict: reports.Inconclusive, Code: "unread", Evidence: []*reports.Event{read.Answer}}
+	result := &Result{Verdict: reports.Inconclusive, Code: Unread, Evidence: []*reports.Event{read.Answer}}
 	result.Reason = read.Actor() + " gives no answer at the end, so it is not known what it has"
 	if read.Outcome == history.Refused {
 		result.Reason = read.Actor() + " refuses to show the data at the end: its API is closed, or needs a login (--user)"

@@ -36,6 +36,7 @@ These calls must keep working. A call fails if it does not work for longer than 
 |---|---|---|---|
 %s
 A node that is paused during a write keeps the lock of that row in the database. So other writes of that one item may fail until the pause ends.
+A recording does not name the storage, so this also holds with embedded storage.
 
 If faults overlap, only the calls of the first row must work, at nodes that have kept running.
 `

@@ -408,7 +408,7 @@ func TestAnExcuseForTheFindingsCoversNothingThatWasNotSeen(t *testing.T) {
 	result := e.judgeReadBack(readback.Result{Findings: []readback.Finding{finding}, Unanswered: &reports.Event{}, HasComparedWrites: true})
 
 	g := NewWithT(t)
-	g.Expect(result.Symptoms).To(HaveExactElements(HaveField("Code", readback.Differs), HaveField("Code", "unread")))
+	g.Expect(result.Symptoms).To(HaveExactElements(HaveField("Code", readback.Differs), HaveField("Code", Unread)))
 	g.Expect(result.Reason).To(ContainSubstring("gives no answer at the end"))
 }
 

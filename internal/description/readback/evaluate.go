@@ -315,7 +315,7 @@ func (e *evaluation) isDueSinceRestart(p period, r entry, shown *entry) bool {
 // compareNodes is for data without an expected answer. A write without an acknowledgement can take effect at any time, so the nodes
 // may differ for the time of replication.
 func (e *evaluation) compareNodes(p period) {
-	isReported := map[string]bool{}
+	isReported := map[[2]string]bool{}
 	for i, one := range p.answers {
 		for _, other := range p.answers[i+1:] {
 			if len(one) == 0 || len(other) == 0 {
@@ -324,7 +324,8 @@ func (e *evaluation) compareNodes(p period) {
 
 			a := one[len(one)-1]
 			b := other[len(other)-1]
-			if !e.isDue(p, a) || !e.isDue(p, b) || (isReported[a.Digest] && isReported[b.Digest]) {
+			digests := [2]string{min(a.Digest, b.Digest), max(a.Digest, b.Digest)}
+			if !e.isDue(p, a) || !e.isDue(p, b) || isReported[digests] {
 				continue
 			}
 
@@ -336,8 +337,7 @@ func (e *evaluation) compareNodes(p period) {
 				finding.IsLasting = true
 
 				e.result.Findings = append(e.result.Findings, finding)
-				isReported[a.Digest] = true
-				isReported[b.Digest] = true
+				isReported[digests] = true
 			}
 		}
 	}

@@ -110,7 +110,8 @@ func TestFindings(t *testing.T) {
 			written{isUnacknowledged: true, answers: [3]string{"20=old 90=old", right, "20=old 90=old"}}, withoutFaults, "nodes-disagree 1",
 		},
 		"an unknown outcome, with three answers": {
-			written{isUnacknowledged: true, answers: [3]string{"20=old 90=old", right, gone}}, withoutFaults, "nodes-disagree 1, nodes-disagree 2",
+			written{isUnacknowledged: true, answers: [3]string{"20=old 90=old", right, gone}}, withoutFaults,
+			"nodes-disagree 1, nodes-disagree 2, nodes-disagree 2",
 		},
 		"an unknown outcome, just now": {
 			written{isUnacknowledged: true, answers: [3]string{"20=old 90=old", "20=old 80=new 90=new", "20=old 90=old"}}, withoutFaults, "",

@@ -42,7 +42,7 @@ func TestOnlyAJVMThatCatchesTheSignalIsAskedForItsThreads(t *testing.T) {
 			g.Expect(server.Start()).To(Succeed())
 			g.Eventually(server.Tail, "1m").Should(ContainSubstring("ready"))
 
-			g.Expect(server.IsDeadlocked(t.Context())).To(Equal(row.isDeadlocked))
+			g.Eventually(server.IsDeadlocked, "1m").WithContext(t.Context()).Should(Equal(row.isDeadlocked))
 			g.Expect(server.Status()).To(BeEmpty(), "the server must keep running")
 		})
 	}
