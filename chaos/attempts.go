@@ -12,6 +12,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 )
 
 // MostStarts is how often a cluster is started for one scenario, if its starts fail.
@@ -60,6 +62,10 @@ func (r *runner) runOnCluster(ctx context.Context, name string) error {
 
 	isSound := false
 	defer func() { r.clusters.giveBack(l, isSound) }()
+	if l.isUsed && l.remove != nil {
+		shortenRaftLog(ctx, l.Cluster)
+	}
+
 	stopMeasuring() // the start of servers keeps any machine busy
 	stopMeasuring = measureLateness()
 
@@ -84,6 +90,12 @@ func (r *runner) runOnCluster(ctx context.Context, name string) error {
 		isSound = r.finish()
 	}
 	return err
+}
+
+// shortenRaftLog keeps the writes of earlier scenarios out of the next start of a node with embedded storage. If that node replays
+// them for more than 2 s, its first query can fail, and Nacos then has a deadlock. The scenario alone would not reproduce that.
+func shortenRaftLog(ctx context.Context, c cluster.Cluster) {
+	harm.Compact(ctx, fixtures.HTTPOptionsOf(c.Nodes())) // without a snapshot, the scenario only meets a longer log
 }
 
 func (r *runner) recordLateness(l history.Lateness) {

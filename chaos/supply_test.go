@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -78,6 +79,21 @@ func TestACostlyClusterIsUsedAgainWhileItIsSound(t *testing.T) {
 
 	_, verdicts = runOnSupply(t, true, keepsTheDead, sound)
 	g.Expect(verdicts).To(HaveExactElements("first: FAILED: dead-instances", "second: passed"))
+}
+
+func TestAClusterWithEmbeddedStorageWritesARaftSnapshotBeforeItIsUsedAgain(t *testing.T) {
+	testenv.Repetitive(t)
+	t.Parallel()
+	g := NewWithT(t)
+
+	var requests atomic.Int32
+	servers := filteringSnapshots(&requests, nil)
+	servers.Nodes = 2
+
+	_, verdicts := runOnSupply(t, true, servers)
+
+	g.Expect(verdicts).To(HaveExactElements(HavePrefix("first: passed"), HavePrefix("second: passed")))
+	g.Expect(requests.Load()).To(BeNumerically(">=", servers.Nodes))
 }
 
 func TestAClusterThatFailsItsStartIsReplacedTwice(t *testing.T) {

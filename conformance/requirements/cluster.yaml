@@ -432,9 +432,9 @@ requirements:
         simulatedIn: []
         effect: >-
           With embedded storage, a node stays at "Nacos is starting" for good if its first query fails.
-          That can happen when a majority of the nodes start together.
+          That can happen while the node replays a long Raft log.
         chaos: [{invariant: availability, code: deadlock-in-start}]
-        workaround: Restart that node once more.
+        workaround: Let each node write a Raft snapshot before it restarts. Restart a node that hangs; that can take several attempts.
         sources: [thread dumps of 2.5.1, "ConfigOpFailureAspect, which came with 2.3.0 (9561db324d)"]
       - id: notifications-end-with-node
         versions: [1.4..2.2]

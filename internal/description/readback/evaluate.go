@@ -177,8 +177,11 @@ func (e *evaluation) expectedIn(p period) (_ entry, isKnown bool) {
 
 	answers := p.answers[p.write.Node]
 	for i, r := range answers {
+		// Until a cache is loaded again, a new answer from it can be that to an earlier write.
+		isCacheLoaded := r.event.Sent >= p.write.event.Received+p.item.Delay
+
 		// Before the limit, an answer can still be the old answer, or can show only a part of the write.
-		isNew := mayBeEarly && r.Digest != before && e.isUndisturbed(r) && staysFor(answers[i:], confirmTime)
+		isNew := mayBeEarly && isCacheLoaded && r.Digest != before && e.isUndisturbed(r) && staysFor(answers[i:], confirmTime)
 		if isNew || (e.isDue(p, r) && (isRepeated(answers, i) || e.isConfirmedByOtherNode(p, r))) {
 			return r, true
 		}

@@ -90,6 +90,9 @@ func TestFindings(t *testing.T) {
 		"all nodes drop the write at once": {
 			written{answers: [3]string{"1=new 4=new 20=gone 21=gone", "", ""}}, withoutFaults, "not-kept 0",
 		},
+		"a cache first shows an earlier write": {
+			written{item: Item{Delay: reloadTime}, answers: [3]string{"2=earlier 9=earlier 40=new 41=new", "40=new 41=new", "40=new 41=new"}}, withoutFaults, "",
+		},
 		"a write destroys its item":   {written{answers: [3]string{gone, gone, gone}}, withoutFaults, "not-shown 0"},
 		"a deletion removes its item": {written{isDeletion: true, answers: [3]string{gone, gone, gone}}, withoutFaults, ""},
 		"a write shows in two steps":  {written{answers: [3]string{"1=half 2=half 4=new 20=new", right, right}}, withoutFaults, ""},
