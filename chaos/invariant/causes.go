@@ -53,7 +53,7 @@ func Causes() []string {
 		LoserServed, NotForwarded, HandoverGap, CopyNotRepaired, EmptyAfterStart, BecameEphemeral, UnhealthyAfterStart, NotNotified,
 		HiddenAfterStart, HiddenAfterErase, HiddenAfterSnapshot, MissingDuringChange, DeadlockInStart,
 		SwitchesNotLoaded, ExpiredEarly, BatchNotCopied, ClusterMetadataNotCopied, QuotaNotCopied, TypeNotCached, RemovalNotLoaded,
-		TagReturns, LostInReplay, UndoneByLoad, LostAfterReconnection, HistoryIDDiffers,
+		TagReturns, LostInReplay, UndoneByLoad, LostAfterReconnection, HistoryIDDiffers, KeptAfterSnapshot,
 		FailedUpdateStays, FailureAcknowledged, OutdatedAfterStart, HealthOfUpdate, ClusterRemoved, ServiceKept,
 	}
 }
@@ -206,7 +206,7 @@ func (e examination) hasCaughtUpAlone(f history.Fault, read history.Entry) bool 
 	isBeforeFault := func(w history.Entry) bool { return w.End < f.Start }
 
 	switch {
-	case !e.hidesAfterLoneStart:
+	case e.line != "2.5": // no other line was seen to hide configurations after one node had restarted alone
 		return false
 	case f.Kind == cluster.Erase:
 		return showsAny(f.Covers) && showsAny(isBeforeFault)

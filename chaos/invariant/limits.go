@@ -19,22 +19,22 @@ type Limits struct {
 	// CopyExpiry is how long a node keeps an instance whose removal it has missed.
 	CopyExpiry time.Duration
 
-	is1x bool
-	// hidesAfterLoneStart is true for the line on which a node was seen to hide configurations after it had restarted alone.
-	hidesAfterLoneStart bool
+	// line is the release line of the cluster.
+	line string
 }
 
 // LimitsOf returns the limits of a release line.
 func LimitsOf(line string) Limits {
 	l := Limits{Replication: 15 * time.Second, Recovery: 30 * time.Second, Detection: 25 * time.Second, CopyExpiry: 190 * time.Second}
-	l.hidesAfterLoneStart = line == "2.5"
-	if line == "1.4" {
+	l.line = line
+	if l.is1x() {
 		l.Recovery = 45 * time.Second
 		l.CopyExpiry = 60 * time.Second
-		l.is1x = true
 	}
 	return l
 }
+
+func (l Limits) is1x() bool { return l.line == "1.4" }
 
 // Observation is how long to watch a cluster after its last fault and the Backoff, so that there are reads after the limits.
 func (l Limits) Observation() time.Duration { return l.Recovery + 15*time.Second }

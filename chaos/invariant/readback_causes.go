@@ -1,10 +1,12 @@
 package invariant
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/description/readback"
@@ -35,6 +37,8 @@ const (
 	LostInReplay = "lost-in-replay"
 	// UndoneByLoad means that a change of an ephemeral instance was lost soon after all nodes had started.
 	UndoneByLoad = "undone-by-load"
+	// KeptAfterSnapshot means that a node keeps a service that was deleted while the node was away, after it has caught up by a Raft snapshot.
+	KeptAfterSnapshot = "kept-after-snapshot"
 )
 
 // knownCause is a reason code with the findings that it explains.
@@ -86,7 +90,7 @@ var causesOfFindings = []knownCause{
 		replaysWrite := func(fault history.Fault, node int) bool {
 			return f.WrittenAt-e.Offset <= fault.End && e.replaysLogs(f, fault, node)
 		}
-		hasTwoLogs := !e.is1x // for services and for instances
+		hasTwoLogs := !e.is1x() // for services and for instances
 		return hasTwoLogs && f.Item.IsPersistent && isCreatedAgain && isRegistration && differsInPresence(f) && e.follows(f, replaysWrite)
 	}},
 	{UndoneByLoad, func(e examination, f readback.Finding) bool {
@@ -100,6 +104,14 @@ var causesOfFindings = []knownCause{
 	{RemovalNotLoaded, func(e examination, f readback.Finding) bool {
 		isDeletion := endsWith(f, "deregister", "deregister-persistent")
 		return isDeletion && f.Code == readback.Differs && f.Item.IsPersistent && e.follows(f, e.MissesSnapshot)
+	}},
+	{KeptAfterSnapshot, func(e examination, f readback.Finding) bool {
+		// A snapshot replaces the settings of all services, and adds its own services, but removes none.
+		missesWrite := func(fault history.Fault, node int) bool {
+			return e.MissesSnapshot(fault, node) && fault.Start <= f.WrittenAt-e.Offset && f.WrittenAt-e.Offset <= fault.End
+		}
+		isKept := f.Code == readback.Differs && differsInPresence(f) && !f.IsRefused
+		return endsWith(f, "delete-service") && isKept && e.follows(f, missesWrite)
 	}},
 	{HiddenAfterSnapshot, func(e examination, f readback.Finding) bool {
 		isUpdated := wrote(f, "update", "update-partly", "update-metadata")
@@ -132,18 +144,37 @@ var causesOfFindings = []knownCause{
 	}},
 }
 
+// causeOfFinding returns the reason code of a known defect that explains a finding, or "".
+//
+// Several defects can explain one finding. A defect that the release line has comes first, because only that one is excused.
+// A defect of another line is still named, since a fork can bring it back.
 func (e examination) causeOfFinding(f readback.Finding) string {
 	causes := causesOfFindings
-	if e.is1x {
+	if e.is1x() {
 		causes = slices.Concat(causesOn1x, causes)
 	}
 
+	var ofOtherLine string
 	for _, c := range causes {
-		if c.explains(e, f) {
+		if !c.explains(e, f) {
+			continue
+		}
+		if lineHasCause(e.line, c.code) {
 			return c.code
 		}
+		ofOtherLine = cmp.Or(ofOtherLine, c.code)
 	}
-	return ""
+	return ofOtherLine
+}
+
+// lineHasCause reports whether the catalogue has a defect of a release line that fails the read-back with a reason code.
+func lineHasCause(line, code string) bool {
+	areas, _ := requirements.Load() // a run with a broken catalogue has ended before its checks
+	symptom := requirements.Symptom{Invariant: ReadBack, Code: code}
+
+	return slices.ContainsFunc(requirements.Defects(areas), func(d requirements.Defect) bool {
+		return slices.Contains(d.Chaos, symptom) && d.Affects(line)
+	})
 }
 
 // wrote reports whether the item of a finding has got one of some operations.
@@ -246,7 +277,7 @@ func (e examination) writerEndsSoon(f readback.Finding) bool {
 // On 1.x, that data includes the updates of an operator.
 func (e examination) isLostChangeOfClient(f readback.Finding) bool {
 	isOfClient := endsWith(f, "register", "register-batch", "deregister", "deregister-own")
-	isUpdateOn1x := e.is1x && endsWith(f, "update", "update-partly", "update-metadata", "delete-metadata")
+	isUpdateOn1x := e.is1x() && endsWith(f, "update", "update-partly", "update-metadata", "delete-metadata")
 
 	return f.Code == readback.NotShown && f.Item.IsEphemeral && (isOfClient || isUpdateOn1x)
 }

@@ -277,6 +277,15 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 			given: edits{missedSnapshot, afterWrites("deregister"), persistent},
 			not:   edits{ownSnapshot, afterWrites("register"), anyItem, withCode(readback.NotKept)},
 		},
+		KeptAfterSnapshot: {
+			given: edits{missedSnapshot, afterWrites("delete-service"), writtenAt(10)},
+			still: edits{writtenAt(20), inEntries},
+			not: edits{
+				ownSnapshot, noSnapshot, afterWrites("delete-config"), afterWrites("delete-service", "create-service"), writtenAt(9), writtenAt(21),
+				withCode(readback.NotKept), differingIn("protectThreshold"),
+				inFinding(func(f *readback.Finding) { f.IsRefused = true }), inFinding(func(f *readback.Finding) { f.Suspects = []int{1} }),
+			},
+		},
 		HiddenAfterSnapshot: {
 			given: edits{ownSnapshot, afterWrites("update"), differingIn("weight")},
 			still: edits{missedSnapshot, writtenAt(20)},
@@ -335,6 +344,21 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 			g.Expect(causeWith(each)).To(BeEmpty(), "%s after edit %d of not", code, i+1)
 		}
 	}
+}
+
+func TestOfTwoCausesThatOfTheReleaseLineIsNamed(t *testing.T) {
+	g := NewWithT(t)
+
+	causeOn := func(line string, history findingEdit) string {
+		e, f := findingWith(history, afterWrites("register", "update", "register"), ofItem(readback.Item{HasNewConnection: true}), differingIn("weight"))
+		e.Limits = LimitsOf(line)
+		return e.causeOfFinding(f)
+	}
+	afterSnapshot := inHistory(snapshotAt(2, 10, "group"))
+
+	g.Expect(causeOn("2.2", afterSnapshot)).To(Equal(LostAfterReconnection))
+	g.Expect(causeOn("3.2", afterSnapshot)).To(Equal(HiddenAfterSnapshot))
+	g.Expect(causeOn("3.2", inHistory())).To(Equal(LostAfterReconnection))
 }
 
 func TestTheReadBackGetsTheFaultsInTheTimesOfTheLog(t *testing.T) {

@@ -170,6 +170,15 @@ requirements:
         chaos: [{invariant: read-back, code: service-kept}]
         workaround: Delete the service again through that node.
         sources: [measured on 1.4.8, "the source of 1.4.8, ServiceManager.onDelete"]
+      - id: snapshot-keeps-deleted-service
+        versions: [2.0..3.3.0-SNAPSHOT]
+        only: [cluster]
+        fixUnknown: true
+        simulatedIn: []
+        effect: A node that catches up by a Raft snapshot keeps a service that was deleted meanwhile, with default settings, until that empty service expires.
+        chaos: [{invariant: read-back, code: kept-after-snapshot}]
+        workaround: Wait two minutes, or delete the service again through that node.
+        sources: [measured on 2.5.1 and 3.2.2, NamingMetadataManager.loadServiceMetadataSnapshot removes no service from 2.0.0 to the snapshot of 3.3]
       - id: quota-not-copied
         versions: [2.0..3.3.0-SNAPSHOT]
         only: [cluster, embedded-storage]

@@ -255,7 +255,7 @@ requirements:
         fixUnknown: true
         simulatedIn: []
         effect: >-
-          A node that starts from a Raft snapshot, or catches up by one, can list a persistent instance without the weight and metadata that
+          A node that starts from a Raft snapshot, or catches up by one, can list an instance without the weight and metadata that
           an operator has set, until its service changes.
         workaround: The values are still stored, and need no rollback. Repair the lists after each start of a node.
         chaos: [{invariant: metadata, code: hidden-after-snapshot}, {invariant: read-back, code: hidden-after-snapshot}]
