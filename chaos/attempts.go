@@ -95,7 +95,7 @@ func (r *runner) runOnCluster(ctx context.Context, name string) error {
 // shortenRaftLog keeps the writes of earlier scenarios out of the next start of a node with embedded storage. If that node replays
 // them for more than 2 s, its first query can fail, and Nacos then has a deadlock. The scenario alone would not reproduce that.
 func shortenRaftLog(ctx context.Context, c cluster.Cluster) {
-	harm.Compact(ctx, fixtures.HTTPOptionsOf(c.Nodes())) // without a snapshot, the scenario only meets a longer log
+	harm.Compact(ctx, fixtures.HTTPOptionsOf(c.Nodes())) // it asks only some releases; the others keep their longer log
 }
 
 func (r *runner) recordLateness(l history.Lateness) {

@@ -42,9 +42,9 @@ func (e Expectation) allows(c CheckResult, s Symptom) bool {
 		return false
 	case e.allowsMilder(s):
 		return true
-	case e.Code != "" && e.Code != c.Code && e.Code != s.narrowestCode():
+	case e.Code != "" && e.Code != c.Code && e.Code != s.narrowestCode() && !s.hasCause(e.Code):
 		return false
-	case known.Code != "" && known.Code != s.Code && known.Code != s.Cause:
+	case known.Code != "" && known.Code != s.Code && !s.hasCause(known.Code):
 		return false
 	case known.Case != "" && !slices.Contains([]string{s.Case, s.Race, s.narrowestCase(), c.formerCaseOf(s)}, known.Case):
 		return false

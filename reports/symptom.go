@@ -14,6 +14,8 @@ type Symptom struct {
 	Code string `json:"code"`
 	// Cause is a narrower reason code, if the run shows why this has happened. An excuse can name either code.
 	Cause string `json:"cause,omitempty"`
+	// OtherCauses has further reason codes that explain the symptom just as well, separated by spaces. An excuse can name one of them too.
+	OtherCauses string `json:"otherCauses,omitempty"`
 	// Case says what has failed: a case of the sweep, the kind of the deviation in a scenario, or a kind of data.
 	Case string `json:"case,omitempty"`
 	// Property is the missing or wrong property, if the check examines several. An excuse can name the case alone, or as "case: property".
@@ -46,6 +48,10 @@ func (s Symptom) String() string {
 }
 
 func (s Symptom) narrowestCode() string { return cmp.Or(s.Cause, s.Code) }
+
+func (s Symptom) hasCause(code string) bool {
+	return code == s.Cause || slices.Contains(strings.Fields(s.OtherCauses), code)
+}
 
 func (s Symptom) narrowestCase() string {
 	if s.Case == "" || s.Property == "" {

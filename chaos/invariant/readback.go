@@ -189,7 +189,13 @@ func (e examination) symptomsOf(findings []readback.Finding) (all []reports.Symp
 // Many writes have the same read, so a known failure of one write would cover all others if the symptom had only that read. The write
 // is left out if the finding has a known cause, or if the seed has chosen the write: a later run would then show another symptom.
 func (e examination) symptomOf(f readback.Finding) reports.Symptom {
-	s := reports.Symptom{Code: f.Code, Cause: e.causeOfFinding(f), Property: readback.OperationOf(f.Read)}
+	s := reports.Symptom{Code: f.Code, Property: readback.OperationOf(f.Read)}
+
+	causes := e.causesOfFinding(f)
+	if len(causes) > 0 {
+		s.Cause = causes[0]
+		s.OtherCauses = strings.Join(causes[1:], " ")
+	}
 
 	s.Case = "durable data of the area " + f.Item.Area
 	if f.Item.IsEphemeral {

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
-	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/description/readback"
@@ -47,8 +46,8 @@ type knownCause struct {
 	explains func(examination, readback.Finding) bool
 }
 
-// causesOfFindings is in the order of precedence.
-var causesOfFindings = []knownCause{
+// knownCauses is in the order of precedence.
+var knownCauses = []knownCause{
 	{SwitchesNotLoaded, func(e examination, f readback.Finding) bool {
 		return readback.OperationOf(f.Read) == "get-switches" && e.hasLoadedSnapshot(f)
 	}},
@@ -107,11 +106,9 @@ var causesOfFindings = []knownCause{
 	}},
 	{KeptAfterSnapshot, func(e examination, f readback.Finding) bool {
 		// A snapshot replaces the settings of all services, and adds its own services, but removes none.
-		missesWrite := func(fault history.Fault, node int) bool {
-			return e.MissesSnapshot(fault, node) && fault.Start <= f.WrittenAt-e.Offset && f.WrittenAt-e.Offset <= fault.End
-		}
+		loadsDeletion := func(fault history.Fault, node int) bool { return e.getsBySnapshot(fault, node, f.WrittenAt-e.Offset) }
 		isKept := f.Code == readback.Differs && differsInPresence(f) && !f.IsRefused
-		return endsWith(f, "delete-service") && isKept && e.follows(f, missesWrite)
+		return endsWith(f, "delete-service") && isKept && e.follows(f, loadsDeletion)
 	}},
 	{HiddenAfterSnapshot, func(e examination, f readback.Finding) bool {
 		isUpdated := wrote(f, "update", "update-partly", "update-metadata")
@@ -144,37 +141,24 @@ var causesOfFindings = []knownCause{
 	}},
 }
 
-// causeOfFinding returns the reason code of a known defect that explains a finding, or "".
-//
-// Several defects can explain one finding. A defect that the release line has comes first, because only that one is excused.
-// A defect of another line is still named, since a fork can bring it back.
+// causeOfFinding returns the first reason code of causesOfFinding, or "".
 func (e examination) causeOfFinding(f readback.Finding) string {
-	causes := causesOfFindings
+	return cmp.Or(e.causesOfFinding(f)...)
+}
+
+// causesOfFinding returns the reason codes of all known defects that explain a finding. A release may have only one of them.
+func (e examination) causesOfFinding(f readback.Finding) (codes []string) {
+	causes := knownCauses
 	if e.is1x() {
 		causes = slices.Concat(causesOn1x, causes)
 	}
 
-	var ofOtherLine string
 	for _, c := range causes {
-		if !c.explains(e, f) {
-			continue
+		if c.explains(e, f) {
+			codes = append(codes, c.code)
 		}
-		if lineHasCause(e.line, c.code) {
-			return c.code
-		}
-		ofOtherLine = cmp.Or(ofOtherLine, c.code)
 	}
-	return ofOtherLine
-}
-
-// lineHasCause reports whether the catalogue has a defect of a release line that fails the read-back with a reason code.
-func lineHasCause(line, code string) bool {
-	areas, _ := requirements.Load() // a run with a broken catalogue has ended before its checks
-	symptom := requirements.Symptom{Invariant: ReadBack, Code: code}
-
-	return slices.ContainsFunc(requirements.Defects(areas), func(d requirements.Defect) bool {
-		return slices.Contains(d.Chaos, symptom) && d.Affects(line)
-	})
+	return codes
 }
 
 // wrote reports whether the item of a finding has got one of some operations.
@@ -234,6 +218,16 @@ func (e examination) follows(f readback.Finding, affects func(history.Fault, int
 
 func (e examination) hasLoadedSnapshot(f readback.Finding) bool {
 	return e.follows(f, e.RestartsAfterSnapshot) || e.follows(f, e.MissesSnapshot)
+}
+
+// getsBySnapshot reports whether a node has missed a write because of a fault, and gets it in a snapshot of the leader.
+// A node that does not show which snapshots it loads is taken to have loaded one.
+func (e examination) getsBySnapshot(fault history.Fault, node int, written time.Duration) bool {
+	hasWrite := func(s history.Snapshot) bool { return len(s.Groups) > 0 && written < s.End && s.Start < fault.Start+fault.Undone }
+	usesOnlyLog := func(r history.Recovery) bool { return r.Node == node && r.IsFromLeader && r.IsKnown && len(r.Loaded) == 0 }
+
+	isInSnapshot := fault.Start <= written && slices.ContainsFunc(e.Snapshots, hasWrite)
+	return isInSnapshot && e.MissesSnapshot(fault, node) && !slices.ContainsFunc(e.Recoveries(), usesOnlyLog)
 }
 
 // isLostByWriter reports whether the node of a write lacks the written data, although that node has kept its database.

@@ -116,6 +116,11 @@ func besideHiddenConfiguration(e *examination, _ *readback.Finding) {
 	}
 }
 
+// loading is for a node 2 that shows which snapshots it has loaded.
+func loading(snapshots ...cluster.LoadedSnapshot) findingEdit {
+	return func(e *examination, _ *readback.Finding) { e.Loads = []history.Loads{{Node: 2, Snapshots: snapshots}} }
+}
+
 func on1x(e *examination, _ *readback.Finding) { e.Limits = LimitsOf("1.4") }
 func on2x(e *examination, _ *readback.Finding) { e.Limits = LimitsOf("2.5") }
 
@@ -279,9 +284,9 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		},
 		KeptAfterSnapshot: {
 			given: edits{missedSnapshot, afterWrites("delete-service"), writtenAt(10)},
-			still: edits{writtenAt(20), inEntries},
+			still: edits{writtenAt(14), inEntries, loading(cluster.LoadedSnapshot{IsFromLeader: true})},
 			not: edits{
-				ownSnapshot, noSnapshot, afterWrites("delete-config"), afterWrites("delete-service", "create-service"), writtenAt(9), writtenAt(21),
+				ownSnapshot, noSnapshot, loading(), afterWrites("delete-config"), afterWrites("delete-service", "create-service"), writtenAt(9), writtenAt(17),
 				withCode(readback.NotKept), differingIn("protectThreshold"),
 				inFinding(func(f *readback.Finding) { f.IsRefused = true }), inFinding(func(f *readback.Finding) { f.Suspects = []int{1} }),
 			},
@@ -346,19 +351,23 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 	}
 }
 
-func TestOfTwoCausesThatOfTheReleaseLineIsNamed(t *testing.T) {
+func TestEachDefectThatExplainsAFindingExcusesIt(t *testing.T) {
 	g := NewWithT(t)
 
-	causeOn := func(line string, history findingEdit) string {
+	isExcused := func(code string, history findingEdit) bool {
 		e, f := findingWith(history, afterWrites("register", "update", "register"), ofItem(readback.Item{HasNewConnection: true}), differingIn("weight"))
-		e.Limits = LimitsOf(line)
-		return e.causeOfFinding(f)
+		s := e.symptomOf(f)
+
+		check := reports.CheckResult{ID: "check", Verdict: reports.Fail, Code: s.Cause, Symptoms: []reports.Symptom{s}}
+		excuse := reports.Expectation{Check: check.ID, Code: code, Symptom: reports.KnownSymptom{Code: code}}
+		return len(reports.Unexcused(check, []reports.Expectation{excuse})) == 0
 	}
 	afterSnapshot := inHistory(snapshotAt(2, 10, "group"))
 
-	g.Expect(causeOn("2.2", afterSnapshot)).To(Equal(LostAfterReconnection))
-	g.Expect(causeOn("3.2", afterSnapshot)).To(Equal(HiddenAfterSnapshot))
-	g.Expect(causeOn("3.2", inHistory())).To(Equal(LostAfterReconnection))
+	g.Expect(isExcused(LostAfterReconnection, afterSnapshot)).To(BeTrue())
+	g.Expect(isExcused(HiddenAfterSnapshot, afterSnapshot)).To(BeTrue())
+	g.Expect(isExcused(ExpiredEarly, afterSnapshot)).To(BeFalse())
+	g.Expect(isExcused(HiddenAfterSnapshot, inHistory())).To(BeFalse())
 }
 
 func TestTheReadBackGetsTheFaultsInTheTimesOfTheLog(t *testing.T) {

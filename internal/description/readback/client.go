@@ -394,6 +394,11 @@ func (c *client) writeAndAwait(ctx context.Context, n *node, w write, before map
 		return true
 	}
 
+	if c.item.delay() > 0 {
+		c.parent.confirming.Go(func() { c.confirmAfterDelay(ctx, n, w) })
+		return true
+	}
+
 	c.parent.running.Go(func() { // the first fault need not wait
 		if await() {
 			c.confirmLater(ctx, n, w)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -45,6 +46,11 @@ func (l *eventLog) Record(kind reports.Kind, name string, sent, received time.Ti
 // their nodes for one cluster.
 func record(t *testing.T, items func(*planner) []*item, servers ...inprocess.Options) *Recording {
 	t.Helper()
+	return recordWith(t, Options{OnlyReads: true}, items, servers...)
+}
+
+func recordWith(t *testing.T, o Options, items func(*planner) []*item, servers ...inprocess.Options) *Recording {
+	t.Helper()
 
 	var log eventLog
 	var err error
@@ -52,9 +58,9 @@ func record(t *testing.T, items func(*planner) []*item, servers ...inprocess.Opt
 		ctx := context.WithoutCancel(t.Context())
 
 		var nodes []*fixtures.Target
-		for _, o := range servers {
+		for _, server := range servers {
 			var c *inprocess.Cluster
-			if c, err = inprocess.Start(ctx, o); err != nil {
+			if c, err = inprocess.Start(ctx, server); err != nil {
 				return
 			}
 			defer c.Close()
@@ -62,7 +68,10 @@ func record(t *testing.T, items func(*planner) []*item, servers ...inprocess.Opt
 		}
 
 		log.start = time.Now()
-		o := Options{Nodes: nodes, Feature: fixtures.NewRemote(nodes[0]).Feature, MayDamage: true, OnlyReads: true, Replication: replication}
+		o.Nodes = nodes
+		o.Feature = fixtures.NewRemote(nodes[0]).Feature
+		o.MayDamage = true
+		o.Replication = replication
 		r := newRun(o, &log)
 		deployment := r.deployment(ctx)
 		delete(deployment.Forbidden, string(harm.GrayRelease)) // they do not harm a reference server
@@ -172,6 +181,34 @@ func missLastWrite(it *itemRecording) (isChanged bool) {
 		it.reads[key] = append(reads, reads[max(len(reads)-3, 0):]...)
 	}
 	return true
+}
+
+// An answer after a fault must not become the expected answer: all nodes may have lost the write by then.
+func TestAWriteOfAnAccountHasAnExpectedAnswerBeforeTheFaults(t *testing.T) {
+	t.Parallel()
+	g := NewWithT(t)
+
+	ofAccounts := func(p *planner) []*item {
+		return slices.DeleteFunc(allWrites(p), func(it *item) bool { return it.delay() == 0 })
+	}
+	recording := recordWith(t, Options{}, ofAccounts, inprocess.Options{Nodes: 3, Line: fixtures.DefaultLine})
+	e := &evaluation{Conditions: withoutFaults, nodes: 3}
+
+	examined := 0
+	for _, it := range recording.items {
+		w := &it.writes[len(it.writes)-1]
+		if !w.MustShow {
+			continue
+		}
+
+		hasExpected := func(key string) bool {
+			_, isKnown := e.expectedIn(e.periodAfter(it, key, w, never))
+			return isKnown
+		}
+		g.Expect(slices.Collect(maps.Keys(w.Before))).To(ContainElement(Satisfy(hasExpected)), it.Name)
+		examined++
+	}
+	g.Expect(examined).NotTo(BeZero())
 }
 
 func TestAHealthyClusterAgreesInEveryRead(t *testing.T) {

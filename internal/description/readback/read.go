@@ -180,6 +180,17 @@ func (c *client) confirmLater(ctx context.Context, n *node, w write) {
 	}
 }
 
+// confirmAfterDelay is for a write that a cache may hide. Without two later answers before the first fault, the answer after that fault
+// would become the expected answer, even if all nodes had lost the write.
+func (c *client) confirmAfterDelay(ctx context.Context, n *node, w write) {
+	for _, wait := range []time.Duration{c.item.delay(), confirmTime} {
+		if !poll.Sleep(ctx, wait) {
+			return
+		}
+		c.readBack(ctx, n, w)
+	}
+}
+
 func (r *read) confirmLater(ctx context.Context, n *node) {
 	r.client.parent.running.Go(func() {
 		if poll.Sleep(ctx, confirmTime) {

@@ -63,6 +63,8 @@ type Run struct {
 	masks *baseline.File
 
 	running sync.WaitGroup
+	// confirming counts the delayed writes that must be read again before the first fault.
+	confirming sync.WaitGroup
 	// alive ends with Close.
 	alive context.Context
 	stop  context.CancelFunc
@@ -237,6 +239,7 @@ func (r *Run) ReadBeforeFaults(ctx context.Context) {
 	}
 	r.readAll(ctx, others)
 	reading.Wait()
+	r.confirming.Wait()
 
 	for _, c := range r.clients {
 		c.keepAnswers()
@@ -297,7 +300,7 @@ func (r *Run) awaitReplication(ctx context.Context) {
 	poll.Sleep(ctx, time.Until(visibleAt))
 }
 
-// noteWrite lets the run wait for a write. A run with faults does not wait for a delayed write, because it reads once more at its end.
+// noteWrite lets the run wait for a write. In a run with faults, a delayed write need not reach all nodes before them.
 func (c *client) noteWrite(acknowledgedAt time.Time) {
 	r := c.parent
 	if r.options.OnlyReads {
@@ -332,6 +335,7 @@ func (r *Run) record(change undo.Change) *undo.Entry {
 func (r *Run) Close() []*undo.Entry {
 	r.stop()
 	r.running.Wait()
+	r.confirming.Wait()
 
 	for _, n := range r.nodes {
 		n.close()
