@@ -223,8 +223,12 @@ func (e examination) hasLoadedSnapshot(f readback.Finding) bool {
 // getsBySnapshot reports whether a node has missed a write because of a fault, and gets it in a snapshot of the leader.
 // A node that does not show which snapshots it loads is taken to have loaded one.
 func (e examination) getsBySnapshot(fault history.Fault, node int, written time.Duration) bool {
-	hasWrite := func(s history.Snapshot) bool { return len(s.Groups) > 0 && written < s.End && s.Start < fault.Start+fault.Undone }
-	usesOnlyLog := func(r history.Recovery) bool { return r.Node == node && r.IsFromLeader && r.IsKnown && len(r.Loaded) == 0 }
+	hasWrite := func(s history.Snapshot) bool {
+		return len(s.Groups) > 0 && written < s.End && s.Start < fault.Start+fault.Undone
+	}
+	usesOnlyLog := func(r history.Recovery) bool {
+		return r.Node == node && r.IsFromLeader && r.IsKnown && len(r.Loaded) == 0
+	}
 
 	isInSnapshot := fault.Start <= written && slices.ContainsFunc(e.Snapshots, hasWrite)
 	return isInSnapshot && e.MissesSnapshot(fault, node) && !slices.ContainsFunc(e.Recoveries(), usesOnlyLog)
