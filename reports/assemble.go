@@ -26,6 +26,7 @@ func Assemble(log *Log) *Run {
 	confirmation := confirmationOf(log)
 	if h.Kind == ChaosRun { // it repeats nothing on the new build, so package chaos has its own statements
 		run.clearByBase(confirmation, log.Expectations)
+		run.markUnexcused(slices.Concat(log.Expectations, confirmation.Excuses))
 	} else {
 		run.Statements = append(run.Statements, confirmation.statements()...)
 	}

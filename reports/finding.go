@@ -92,6 +92,11 @@ func (c *console) explain(p Problem) {
 
 // items prints what the title of a problem sums up.
 func (c *console) items(p Problem) {
+	if symptoms := p.symptoms(); len(symptoms) > 0 {
+		c.listWith(c.field, "symptoms", symptoms, mostItems)
+		return
+	}
+
 	label := "includes"
 	if first := p.Checks[0]; first.deviates() && first.Deviation.Kind.IsCause() {
 		label = "routes"
@@ -101,12 +106,17 @@ func (c *console) items(p Problem) {
 
 // list prints one item a line, unless verbose only the first ones.
 func (c *console) list(label string, items []string, most int) {
+	c.listWith(func(label, item string) { c.line("  %-*s%s", indent-2, label, item) }, label, items, most)
+}
+
+// listWith is list with another way to print an item.
+func (c *console) listWith(write func(label, item string), label string, items []string, most int) {
 	for i, item := range items {
 		if i == most && len(items) > most+1 && !c.Verbose {
 			c.line("  %-*sand %d more", indent-2, "", len(items)-most)
 			return
 		}
-		c.line("  %-*s%s", indent-2, label, item)
+		write(label, item)
 		label = ""
 	}
 }

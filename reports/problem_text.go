@@ -94,10 +94,14 @@ func byFrequency(counts map[string]int) []string {
 	return values
 }
 
-// items lists what a title sums up: the routes of a cause with their numbers of checks, or the violations that share a symptom.
+// items lists what a title sums up: the routes of a cause with their numbers of checks, the violations that share a symptom, or
+// the symptoms of an invariant.
 func (p Problem) items() []string {
 	first := p.Checks[0]
-	if !first.deviates() || len(p.requirements()) == 1 && len(p.routes()) == 1 {
+	if !first.deviates() {
+		return p.symptoms()
+	}
+	if len(p.requirements()) == 1 && len(p.routes()) == 1 {
 		return nil
 	}
 	var items []string
@@ -147,6 +151,9 @@ func (p Problem) extent() string {
 	text := number(len(own), "check")
 	if count := len(Problem{Checks: own}.requirements()); count > 1 {
 		text += " of " + number(count, "requirement")
+	}
+	if count := len(p.symptoms()); count > 0 {
+		text += " with " + number(count, "symptom")
 	}
 	if len(blocked) > 0 {
 		text += fmt.Sprintf(", blocks %d more", len(blocked))

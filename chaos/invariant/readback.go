@@ -131,10 +131,6 @@ func (e examination) describeFindings(findings []readback.Finding) Result {
 	}
 	slices.SortStableFunc(findings, func(a, b readback.Finding) int { return cmp.Compare(rank(a), rank(b)) })
 
-	words := readback.Words{Node: history.NodeName, Time: func(t time.Duration) string {
-		return fmt.Sprintf("%s (%s)", reports.Duration(t-e.Offset), e.Phase(t-e.Offset))
-	}}
-
 	first := findings[0]
 	result := Result{Verdict: reports.Fail, Code: cmp.Or(e.causeOfFinding(first), first.Code), Evidence: first.Evidence}
 	result.Symptoms = e.symptomsOf(findings)
@@ -146,7 +142,7 @@ func (e examination) describeFindings(findings []readback.Finding) Result {
 	for _, f := range findings {
 		kind := cmp.Or(e.causeOfFinding(f), readback.OperationOf(f.Write))
 		if !items[f.Item.Number] && !kinds[kind] && len(lines) < mostLines {
-			lines = append(lines, f.Describe(words))
+			lines = append(lines, e.describeFinding(f))
 			kinds[kind] = true
 		}
 		items[f.Item.Number] = true
@@ -159,13 +155,21 @@ func (e examination) describeFindings(findings []readback.Finding) Result {
 	return e.withCircumstances(result)
 }
 
+func (e examination) describeFinding(f readback.Finding) string {
+	describeTime := func(t time.Duration) string {
+		return fmt.Sprintf("%s (%s)", reports.Duration(t-e.Offset), e.Phase(t-e.Offset))
+	}
+	return f.Describe(readback.Words{Node: history.NodeName, Time: describeTime})
+}
+
 func (e examination) isProven(f readback.Finding) bool {
 	return e.overloadBefore(Result{Evidence: f.Evidence}) == ""
 }
 
-// symptomsOf returns each symptom of the proven findings once.
+// symptomsOf returns each symptom of the proven findings once, with its first finding as the example.
 func (e examination) symptomsOf(findings []readback.Finding) (all []reports.Symptom) {
 	isLasting := map[reports.Symptom]bool{}
+	examples := map[reports.Symptom]string{}
 	for _, f := range findings {
 		if !e.isProven(f) {
 			continue
@@ -175,11 +179,13 @@ func (e examination) symptomsOf(findings []readback.Finding) (all []reports.Symp
 		isLasting[symptom] = isLasting[symptom] || f.IsLasting
 		if !slices.Contains(all, symptom) {
 			all = append(all, symptom)
+			examples[symptom] = e.describeFinding(f)
 		}
 	}
 
 	for i, symptom := range all {
 		all[i].IsLasting = isLasting[symptom]
+		all[i].Example = examples[symptom]
 	}
 	return all
 }

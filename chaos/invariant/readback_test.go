@@ -455,6 +455,16 @@ func TestASymptomIsLastingIfOneOfItsFindingsIs(t *testing.T) {
 	g.Expect(e.symptomsOf([]readback.Finding{brief, lasting, brief})).To(HaveExactElements(HaveField("IsLasting", true)))
 }
 
+func TestEachSymptomHasItsOwnExample(t *testing.T) {
+	e, ofService := findingWith(byRead("get-service"))
+	_, ofInstance := findingWith(byRead("get-instance"))
+
+	NewWithT(t).Expect(e.symptomsOf([]readback.Finding{ofService, ofInstance})).To(HaveExactElements(
+		HaveField("Example", ContainSubstring("get-service")),
+		HaveField("Example", ContainSubstring("get-instance")),
+	))
+}
+
 func TestAKnownFailureOfOneWriteCoversNoOtherWriteWithTheSameRead(t *testing.T) {
 	symptomAfter := func(write string, isInDescribedState bool) reports.Symptom {
 		e, f := findingWith(byRead("get-instance"), afterWrites(write))

@@ -1,0 +1,52 @@
+package reports
+
+import (
+	"cmp"
+	"fmt"
+)
+
+// markUnexcused gives each new failure of a chaos run the symptoms that make it one. The expectations have been applied.
+func (r *Run) markUnexcused(expectations []Expectation) {
+	for i, c := range r.Checks {
+		if c.hasNewFailure() {
+			r.Checks[i].UnexcusedSymptoms = Unexcused(c, expectations)
+		}
+	}
+}
+
+// symptoms describes each kind of the unexcused symptoms once, with the first scenario that has it. It is empty for a single kind.
+//
+// The details of a problem are those of one check. Without this list, a defect that fails every scenario would hide a defect that
+// only one fault shows.
+func (p Problem) symptoms() []string {
+	isListed := map[string]bool{}
+	var lines []string
+	for _, c := range p.Checks {
+		for _, s := range c.UnexcusedSymptoms {
+			kind := s.kind()
+			if isListed[kind] {
+				continue
+			}
+
+			isListed[kind] = true
+			lines = append(lines, s.describeIn(c.Area))
+		}
+	}
+
+	if len(lines) < 2 {
+		return nil
+	}
+	return lines
+}
+
+// kind is the cause of a symptom, because one defect shows in many reads. Without a cause, any other case can be another defect.
+func (s Symptom) kind() string {
+	return cmp.Or(s.Cause, Symptom{Code: s.Code, Case: s.Case, Property: s.Property}.String())
+}
+
+func (s Symptom) describeIn(scenario string) string {
+	if s.Example == "" {
+		return fmt.Sprintf("in %s: %s", scenario, s)
+	}
+	return fmt.Sprintf("in %s: %s: %s", scenario, s.narrowestCode(), s.Example)
+}
