@@ -9,6 +9,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/internal/description/readback"
+	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -168,24 +169,12 @@ func (e examination) isProven(f readback.Finding) bool {
 
 // symptomsOf returns each symptom of the proven findings once, with its first finding as the example.
 func (e examination) symptomsOf(findings []readback.Finding) (all []reports.Symptom) {
-	isLasting := map[reports.Symptom]bool{}
-	examples := map[reports.Symptom]string{}
-	for _, f := range findings {
-		if !e.isProven(f) {
-			continue
-		}
-
-		symptom := e.symptomOf(f)
-		isLasting[symptom] = isLasting[symptom] || f.IsLasting
-		if !slices.Contains(all, symptom) {
-			all = append(all, symptom)
-			examples[symptom] = e.describeFinding(f)
-		}
-	}
-
-	for i, symptom := range all {
-		all[i].IsLasting = isLasting[symptom]
-		all[i].Example = examples[symptom]
+	proven := lists.Filter(findings, e.isProven)
+	for _, alike := range lists.GroupBy(proven, e.symptomOf) {
+		symptom := e.symptomOf(alike[0])
+		symptom.Example = e.describeFinding(alike[0])
+		symptom.IsLasting = slices.ContainsFunc(alike, func(f readback.Finding) bool { return f.IsLasting })
+		all = append(all, symptom)
 	}
 	return all
 }
