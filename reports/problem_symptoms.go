@@ -5,7 +5,7 @@ import (
 	"fmt"
 )
 
-// markUnexcused gives each new failure of a chaos run the symptoms that make it one. The expectations have been applied.
+// markUnexcused sets the UnexcusedSymptoms of each new failure. The expectations have been applied.
 func (r *Run) markUnexcused(expectations []Expectation) {
 	for i, c := range r.Checks {
 		if c.hasNewFailure() {
@@ -39,7 +39,8 @@ func (p Problem) symptoms() []string {
 	return lines
 }
 
-// kind is the cause of a symptom, because one defect shows in many reads. Without a cause, any other case can be another defect.
+// kind is equal for symptoms that need only one line. One defect shows in many reads, so symptoms with the same cause are one kind.
+// Symptoms without a cause are one kind only if they differ in nothing but their counts and examples.
 func (s Symptom) kind() string {
 	return cmp.Or(s.Cause, Symptom{Code: s.Code, Case: s.Case, Property: s.Property}.String())
 }

@@ -149,7 +149,7 @@ type CheckResult struct {
 	Deviation *Deviation `json:"deviation,omitempty"`
 	// Symptoms are all the ways in which the check has not passed. They are absent if the code and the deviation say everything.
 	Symptoms []Symptom `json:"symptoms,omitempty"`
-	// UnexcusedSymptoms are the symptoms that make a check of a chaos run a new failure. Reports up to release 0.8.0 lack them.
+	// UnexcusedSymptoms are those that no expectation allows. Only chaos runs have them, and reports up to release 0.8.0 lack them.
 	UnexcusedSymptoms []Symptom `json:"unexcusedSymptoms,omitempty"`
 	// BaselineSymptoms are the ways in which a check with an unexpected result has failed in the baseline.
 	BaselineSymptoms []Symptom `json:"baselineSymptoms,omitempty"`

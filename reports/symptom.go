@@ -27,7 +27,7 @@ type Symptom struct {
 	Total int `json:"total,omitempty"`
 	// IsLasting is true if a chaos run has seen the symptom until the end of its scenario. Known failures ignore that.
 	IsLasting bool `json:"lasting,omitempty"`
-	// Example describes one item with the symptom for people. Only the invariant read-back has it. Known failures ignore it.
+	// Example is a sentence about one affected item. Only the invariant read-back writes an example, and known failures ignore it.
 	Example string `json:"example,omitempty"`
 	// IsUnproven is true if a slow machine can explain the symptom. It needs no excuse, but gets one for the runs that prove it.
 	IsUnproven bool `json:"unproven,omitempty"`
