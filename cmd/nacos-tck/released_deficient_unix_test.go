@@ -188,3 +188,26 @@ func TestReleasedExpectationsOfADeficientServerKeepTheirMeaning(t *testing.T) {
 		g.Expect(testDeficient(t, o, defect).Exit).To(Equal(reports.ExitFailed))
 	})
 }
+
+func TestReleasedFilesWithWaysKeepTheirMeaning(t *testing.T) {
+	t.Parallel()
+	eachReleased(t, "ways", func(t *testing.T, dir string) {
+		g := NewWithT(t)
+		baseline, err := conformance.ReadBaseline(dir)
+		g.Expect(err).To(Succeed())
+		known, err := fixtures.LoadExpectations(filepath.Join(dir, "known.yaml"))
+		g.Expect(err).To(Succeed())
+
+		for _, o := range []conformance.Options{{Baseline: baseline}, {Expectations: known.Reports(), Catalogue: known.Catalogue}} {
+			same := testDeficient(t, o)
+			g.Expect(unexpectedIn(same)).To(BeEmpty())
+			g.Expect(same.Exit).To(Equal(reports.ExitExpected))
+			g.Expect(same.Suspects).To(BeEmpty())
+
+			// Only another way to register lets this check run on the deficient server.
+			g.Expect(passedChecks(same)).To(ContainElement("naming.lifecycle.default-weight.v1"))
+
+			expectWorseBuildsToFail(t, o)
+		}
+	})
+}

@@ -85,6 +85,28 @@ func TestReleasedRecordOfACopyLetsItCatchUp(t *testing.T) {
 	})
 }
 
+func TestReleasedRecordOfSettingsBringsThemBack(t *testing.T) {
+	eachReleased(t, "settings", func(t *testing.T, dir string) {
+		g := NewWithT(t)
+		const provider = "services: [{name: web, ephemeral: true, instances: [{ip: 127.0.0.8, port: 8080}]}]\n"
+		const user = `users: [{name: alice, passwordHash: "$2a$10$gftB3xwE6cxa7sttXy0WFevXh/N9Svkp2mFiRpMkEYQAgXBMTZfjq"}]`
+		source := startServing(t, "--port", "0").addresses[0]
+		target := startServing(t, "--port", "0", "--seed", writeFile(t, provider+user)).addresses[0]
+
+		stored, err := os.ReadFile(filepath.Join(dir, "record.json"))
+		g.Expect(err).To(Succeed())
+		record := strings.NewReplacer("127.0.0.1:22001", source, "127.0.0.1:22011", target).Replace(string(stored))
+		copies := ownJournals(t, "copies")
+		g.Expect(os.WriteFile(filepath.Join(copies, "record.json"), []byte(record), 0o600)).To(Succeed())
+
+		expectOutput(t, run(t, "upgrade", "cutover", source, target), reports.ExitFailed,
+			"gone from both clusters: metadata owner, protectThreshold", "user alice: still has the random password")
+
+		run(t, "snapshot", "restore", filepath.Join(copies, "record-lost.yaml"), "--target", target, "--apply").check(t, reports.ExitExpected)
+		g.Expect(get(t, "http://"+target+"/nacos/v1/ns/service?serviceName=web")).To(And(ContainSubstring("team-a"), ContainSubstring("0.6")))
+	})
+}
+
 func TestReleasedBackupIsPutBack(t *testing.T) {
 	eachReleased(t, "backup", func(t *testing.T, dir string) {
 		g := NewWithT(t)

@@ -51,6 +51,7 @@ var releases = []released{
 		items: []string{"baseline", "chaos", "chaos-failed", "copy", "known.yaml", "old-data", "snapshots", "upgrade"},
 	},
 	{commit: "21eaa82d", catalogue: 3157, items: []string{"backup", "deficient", "known.yaml", "operations", "routes"}},
+	{commit: "6ca53ebb", catalogue: 3410, items: []string{"known.yaml", "settings", "ways"}},
 }
 
 // eachRelease runs a subtest for each release.
