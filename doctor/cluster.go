@@ -26,12 +26,12 @@ func (x *examination) checkCluster(ctx context.Context) {
 	node := x.target.HTTPOptions()
 	x.members = members.List(ctx, node)
 	if len(x.members) == 0 {
-		x.skipped("the members of the cluster and their Raft groups, which the server does not show to this account")
+		x.notShown(ctx, "the members of the cluster and their Raft groups", (*api.Version).ListMembers)
 		return
 	}
 	x.examined("members and Raft groups")
 	x.memberStates()
-	x.raftGroups(ctx, node)
+	x.raftGroups()
 	x.upgradeMode(ctx, node)
 	if !x.reachesSeveralMembers(ctx) {
 		return
@@ -89,16 +89,12 @@ func (x *examination) memberStates() {
 }
 
 // raftGroups names the groups that cannot store anything.
-func (x *examination) raftGroups(ctx context.Context, node wire.HTTPOptions) {
+func (x *examination) raftGroups() {
 	if x.hasUnreadableRaftLog() {
 		return
 	}
 
-	stopped := members.StoppedGroups(ctx, []wire.HTTPOptions{node})
-	var states []string
-	for _, name := range slices.Sorted(maps.Keys(stopped)) {
-		states = append(states, name+" "+stopped[name])
-	}
+	states := members.DescribeGroups(members.StoppedGroupsIn(x.members))
 	// A node that has lost the majority goes on naming the last leader.
 	down := lists.Filter(x.members, func(m api.Member) bool { return m.State == "DOWN" })
 	hasRaft := slices.ContainsFunc(x.members, func(m api.Member) bool { return len(m.RaftGroups) > 0 })
@@ -106,12 +102,23 @@ func (x *examination) raftGroups(ctx context.Context, node wire.HTTPOptions) {
 		states = append(states, fmt.Sprintf("%d of %d nodes are down, so there is no majority", len(down), len(x.members)))
 	}
 	if len(states) == 0 {
+		x.doubtfulGroups()
 		return
 	}
-	x.add(Problem, "raft-leader", "A Raft group has no leader, so persistent instances and changes in the console cannot be stored.",
-		lists.Enumerate(states)+".",
-		"Start more than half of the nodes, and let them reach each other 1000 below the main port. If addresses of nodes have "+
-			"changed, stop them and move the folder data/protocol away, which loses persistent instances.")
+	x.add(Problem, "raft-leader", "A Raft group has no leader, so persistent instances can be missing, and changes cannot be stored.",
+		"The member list shows that "+lists.Enumerate(states)+".",
+		"Start more than half of the nodes, and let them reach each other 1000 below the main port. If the address of a node has "+
+			"changed, start it with its old address (nacos.inetutils.ip-address), and take a snapshot. Only then move the folder "+
+			"data/protocol away, which loses the persistent instances, and restore them at the new address.")
+}
+
+func (x *examination) doubtfulGroups() {
+	for _, m := range x.members {
+		if doubt := members.DoubtfulGroup(m); doubt != "" && m.State != "DOWN" {
+			x.addUncertain(unanswered, "It is not known whether all Raft groups work.", doubt+".",
+				`Look for "become leader" or "onStartFollowing" of that group in alipay-jraft.log, or restart the node.`)
+		}
+	}
 }
 
 // hasUnreadableRaftLog explains nodes that have kept the Raft log of another release. The general advice for a stopped group would lose

@@ -93,6 +93,12 @@ func (r *Report) HasProblem() bool {
 	return slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.Level == Problem })
 }
 
+// unanswered is the id of the finding for a read that the server has failed to answer.
+const unanswered = "no-answer"
+
+// HasUnansweredRead reports whether the result is incomplete because the server has failed to answer a read.
+func (r *Report) HasUnansweredRead() bool { return r.has(unanswered) }
+
 // Examine examines a server, or each one of a list. It returns an error if the options or the files of the application are wrong.
 // What is wrong with the servers is in the report.
 func Examine(ctx context.Context, o Options) (*Report, error) {

@@ -21,7 +21,7 @@ func (x *examination) checkStatus(ctx context.Context) {
 	r, _ := x.administer(ctx, (*api.Version).GetMetrics)
 	status, _ := r.Content()["status"].(string)
 	if r.Status != http.StatusOK || status == "" {
-		x.skipped("the status of the server, which it does not show to this account")
+		x.notShown(ctx, "the status of the server", (*api.Version).GetMetrics)
 		return
 	}
 	x.examined("server status")
@@ -30,6 +30,23 @@ func (x *examination) checkStatus(ctx context.Context) {
 			"Wait until it has started. If that takes minutes, look for errors of the database or of Raft in naming-server.log "+
 				"and alipay-jraft.log. The switch overriddenServerStatus can also set this status.")
 	}
+}
+
+// notShown is for a read of administrators that has not shown its subject. The account of a client may be refused, and a gateway or
+// another implementation may lack the route. Any other answer may hide a problem.
+func (x *examination) notShown(ctx context.Context, subject string, request func(*api.Version) api.Request) {
+	for _, v := range []*api.Version{api.V3, api.V1} {
+		r := x.send(ctx, request(v))
+		hasFailed := r.IsMissing() || r.Status == http.StatusTooManyRequests || r.Status >= http.StatusInternalServerError
+		isIncomplete := r.Status == http.StatusOK && r.JSON() != nil
+		if (hasFailed || isIncomplete) && !r.IsForbidden() && !r.LacksRoute() {
+			x.addUncertain(unanswered, "The server has failed to show "+subject+".", r.String(),
+				"Look for the error in nacos.log, and run doctor again. If a gateway has changed the answer, name the node itself.")
+			return
+		}
+	}
+
+	x.skipped(subject + ", which the server does not show to this account")
 }
 
 // clockDifference is what tokens, signatures and the times of instance lists tolerate.

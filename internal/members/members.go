@@ -4,10 +4,8 @@ package members
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -27,6 +25,7 @@ func List(ctx context.Context, node wire.HTTPOptions) []api.Member {
 	for _, v := range versions {
 		a := Ask(ctx, node, v.ListMembers())
 		if all := a.Members(); len(all) > 0 || a.IsMissing() {
+			addMissingGroups(ctx, node, all)
 			return all
 		}
 	}
@@ -75,33 +74,6 @@ func Only(ctx context.Context, node wire.HTTPOptions) string {
 		}
 	}
 	return first.Address
-}
-
-// StoppedGroups returns the Raft groups that have an error or no leader at a member that is up, each with a description.
-func StoppedGroups(ctx context.Context, nodes []wire.HTTPOptions) map[string]string {
-	var listed []api.Member
-	for _, node := range nodes {
-		listed = append(listed, List(ctx, node)...)
-	}
-	return StoppedGroupsIn(listed)
-}
-
-// StoppedGroupsIn is StoppedGroups for member lists that have been read.
-func StoppedGroupsIn(listed []api.Member) map[string]string {
-	stopped := map[string]string{}
-	for _, m := range listed {
-		if m.State != "UP" { // what it last reported is out of date
-			continue
-		}
-		for name, group := range m.RaftGroups {
-			if group.ErrMsg != "" {
-				stopped[name] = fmt.Sprintf("has stopped at %s: %s", m.Address, plaintext.Cut(group.ErrMsg, 200))
-			} else if group.Leader == "" && stopped[name] == "" {
-				stopped[name] = "has no leader at " + m.Address
-			}
-		}
-	}
-	return stopped
 }
 
 // State returns what a node says about its version and its settings, nil if it does not.

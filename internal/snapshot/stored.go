@@ -18,6 +18,7 @@ type storedFields struct {
 	Of, Fields, Seed, Attributes []string
 	Status, Name, Count, Note    string
 	Since, Before                string
+	Served                       bool
 }
 
 const statusUnreadable = "unreadable"
@@ -42,6 +43,27 @@ func unreadableOn(version string) []storedFields {
 		isTooNew := row.Before != "" && !IsBefore(version, row.Before)
 		return row.Status != statusUnreadable || isTooOld || isTooNew
 	})
+}
+
+// UnlistedKind is data that clients get, and that no API lists.
+type UnlistedKind struct {
+	// Rows is the part of an SQL statement after FROM.
+	Name, Rows string
+}
+
+// UnlistedKinds returns the kinds that the server of the snapshot can have. A server that shows no API for betas has no gray releases.
+func (s Snapshot) UnlistedKinds() (kinds []UnlistedKind) {
+	if s.Lacks(PartBetas) {
+		return nil
+	}
+
+	for _, row := range unreadableOn(s.Version()) {
+		if row.Served {
+			kinds = append(kinds, UnlistedKind{Name: row.Name, Rows: row.Count})
+		}
+	}
+
+	return kinds
 }
 
 // Omissions is what a snapshot or a comparison leaves out although the servers have answered all requests.

@@ -5,6 +5,7 @@
 #   status      compared: saved and compared. unreadable: no API lists it without writing. meaningless: nothing to users
 #   seed        where a snapshot has it
 #   name        how the output calls what is not compared
+#   served      clients get it, so a move loses something with it
 #   count       the rows that hold it, as the part of a statement after FROM
 #   since       the first release that the row applies to; before is the first one that it does not apply to
 #   attributes  what the comparison leaves out if a side has a release that the row applies to
@@ -75,6 +76,7 @@
   fields: [data_id, group_id, tenant_id, tag_id, app_name, content]
   status: unreadable
   name: tag variants
+  served: true
   count: config_info_tag
   before: 2.5.0
   note: Only a client that knows the tag can read one.
@@ -82,6 +84,7 @@
   fields: [gray_name, gray_rule]
   status: unreadable
   name: tag variants and gray releases by rule
+  served: true
   count: config_info_gray WHERE gray_name <> 'beta'
   since: 2.5.0
   note: Only a request with the name can read one.
@@ -89,6 +92,7 @@
   fields: [data_id]
   status: unreadable
   name: betas without a released configuration
+  served: true
   count: config_info_beta b WHERE NOT EXISTS (SELECT 1 FROM config_info c WHERE c.data_id = b.data_id AND c.group_id = b.group_id
     AND c.tenant_id = b.tenant_id)
   before: 2.5.0
@@ -97,6 +101,7 @@
   fields: [data_id]
   status: unreadable
   name: betas without a released configuration
+  served: true
   count: config_info_gray b WHERE gray_name = 'beta' AND NOT EXISTS (SELECT 1 FROM config_info c WHERE c.data_id = b.data_id
     AND c.group_id = b.group_id AND c.tenant_id = b.tenant_id)
   since: 2.5.0
@@ -140,6 +145,7 @@
     gmt_create, gmt_modified]
   status: unreadable
   name: the AI registry
+  served: true
   count: ai_resource
   since: 3.2.0
   note: Left out whole, with its configurations and services.

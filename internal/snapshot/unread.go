@@ -33,6 +33,7 @@ var partNames = map[string]string{
 	PartConfigs:          "configurations",
 	PartUnlistedConfigs:  "configurations in namespaces that were never created",
 	PartUnlistedServices: "services in namespaces that were never created",
+	PartRaftGroups:       "the Raft groups, without which services may be outdated or missing",
 	PartVersion:          "the version of the server",
 	PartClientReads:      "what clients get for",
 	PartDataKeys:         "data key of",
@@ -101,8 +102,13 @@ func IsInDoubt(about seed.Snapshot, key Key) bool {
 		u.Node = ""
 		lacksAttributes := u.Part == PartVersion || (key.Kind == Config && AttributesOfPart(u.Part) != nil)
 
-		return u.Cause != Unsupported && (lacksAttributes || HidesItem(u, key))
+		return u.Cause != Unsupported && (lacksAttributes || mayBeOutdated(u, key.Kind) || HidesItem(u, key))
 	})
+}
+
+// mayBeOutdated reports whether the items of a kind were read from Raft groups that are not known to work.
+func mayBeOutdated(u seed.Unread, kind Kind) bool {
+	return u.Part == PartRaftGroups && (kind.Part() == PartServices || kind == Switch)
 }
 
 // SearchFor returns the part that finds the items of a kind in namespaces that were never created, "" for a kind without namespaces.
@@ -143,6 +149,9 @@ const (
 	// PartVersion decides how permissions and some attributes are read. PartClientReads has the reads over the APIs for clients.
 	PartVersion     = "version"
 	PartClientReads = "clientReads"
+
+	// PartRaftGroups is whether the groups work that have the services and the switches.
+	PartRaftGroups = "raftGroups"
 
 	// These parts are the searches over all namespaces. After a failure, OnlyNamespaces says which items the snapshot has.
 	PartUnlistedConfigs  = "unlistedConfigs"
@@ -190,8 +199,9 @@ func AttributesOfPart(part string) []string {
 func Concerns(u seed.Unread, kind Kind) bool {
 	lacksAttributes := kind == Config && AttributesOfPart(u.Part) != nil
 	lacksNamespaces := u.Part == SearchFor(kind) && Hides(u)
+	lacksItems := lacksNamespaces || slices.Contains(kindsOfPart[u.Part], kind) || mayBeOutdated(u, kind)
 
-	return lacksAttributes || lacksNamespaces || slices.Contains(kindsOfPart[u.Part], kind) || Covers(u, kind.Part(), u.Namespace, u.Name)
+	return lacksAttributes || lacksItems || Covers(u, kind.Part(), u.Namespace, u.Name)
 }
 
 // Lacks reports whether the first node has no API for a part.

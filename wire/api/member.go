@@ -18,6 +18,9 @@ type Member struct {
 	Version string
 	// RaftGroups are by name.
 	RaftGroups map[string]RaftGroup
+	// MissingGroups are the Raft groups that its release must have, and that it does not show. No answer has them: only a caller that
+	// knows the releases can add them.
+	MissingGroups []string
 }
 
 // RaftGroup is the state of a Raft group at one member.

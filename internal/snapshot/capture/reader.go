@@ -70,6 +70,8 @@ func (r *reader) read(ctx context.Context) snapshot.Snapshot {
 		return r.state
 	}
 	r.about.Nodes = []seed.Node{{Address: r.node.HTTP, Version: r.readVersion(ctx)}}
+	r.Version = r.state.Version()
+	r.readRaftGroups(ctx)
 	if !r.options.OnlyServices {
 		r.readAnonymous(ctx)
 		r.readSwitches(ctx)

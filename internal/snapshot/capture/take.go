@@ -29,6 +29,9 @@ type Options struct {
 	Contents bool
 	// Clients adds the inventory of clients. It has the subscribers and listeners of a sample of the items, or with AllClients of all.
 	Clients, AllClients bool
+	// NeedsAllGroups is for a snapshot that stands for all data of its server. It is incomplete unless each node shows that each of its
+	// Raft groups works. Other snapshots are only incomplete if a group is known not to work.
+	NeedsAllGroups bool
 	// OnlyServices leaves out all other data.
 	OnlyServices bool
 	// Only limits services and configurations to these namespaces. Also adds namespaces that the server may not list.

@@ -31,13 +31,7 @@ func BackupsDir() (string, error) {
 
 // SaveBackup writes a backup to a new file in a directory, and returns the absolute path of that file once it has read it again.
 func SaveBackup(dir string, backup snapshot.Snapshot) (file string, err error) {
-	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return "", err
-	}
-
-	name := "replaced-" + time.Now().UTC().Format("20060102-150405") + "-" + strings.ToLower(rand.Text()[:10]) + ".yaml"
-	file, err = filepath.Abs(filepath.Join(dir, name))
-	if err != nil {
+	if file, err = newPrivateFile(dir, "replaced", ".yaml"); err != nil {
 		return "", err
 	}
 	if err := backup.Save(file); err != nil {
@@ -50,6 +44,16 @@ func SaveBackup(dir string, backup snapshot.Snapshot) (file string, err error) {
 	}
 
 	return file, nil
+}
+
+// newPrivateFile makes a directory that only its owner can read, unless it exists, and returns an absolute path for a new file there.
+func newPrivateFile(dir, prefix, extension string) (string, error) {
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return "", err
+	}
+
+	name := prefix + "-" + time.Now().UTC().Format("20060102-150405") + "-" + strings.ToLower(rand.Text()[:10]) + extension
+	return filepath.Abs(filepath.Join(dir, name))
 }
 
 // syncDirectory lets the name of a new file outlast a power failure. Windows and some file systems cannot sync a directory.
@@ -154,6 +158,7 @@ func (all replacements) partOf(found snapshot.Snapshot) (backup snapshot.Snapsho
 	about := found.About()
 	backup.Seed.Snapshot = &seed.Snapshot{
 		Time: about.Time, Format: about.Format, Contents: about.Contents, DataKeys: about.DataKeys, Nodes: about.Nodes,
+		Anonymous: about.Anonymous,
 	}
 
 	backup.Switches = savedRows(all, found.Switches, snapshot.SwitchKey)

@@ -17,7 +17,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/generic"
-	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
 
 // Copy records what the restores from one cluster to another have made equal. A later restore can then tell on which side an item has
@@ -30,8 +29,9 @@ type Copy struct {
 	moved map[snapshot.Key]bool
 	// settings outlast their items, and no catch-up reads them. See expiring.go.
 	settings map[snapshot.Key]copiedSetting
-	// others have the settings of the records for other addresses, if no record is for these addresses.
-	others []*Copy
+	// isStored is false if no record is for these addresses. others then describes the records for other addresses.
+	isStored bool
+	others   []string
 }
 
 // copyHead is all of a Copy but its items.
@@ -113,11 +113,7 @@ func FindCopy(dir string, source snapshot.Snapshot, target []string) (*Copy, err
 			break
 		}
 
-		other := NewCopy()
-		other.file = file
-		other.head = stored.copyHead
-		other.adoptSettings(stored)
-		c.others = append(c.others, other)
+		c.others = append(c.others, "from "+cmp.Or(strings.Join(stored.Source, ","), "a seed")+" to "+strings.Join(stored.Target, ","))
 	}
 
 	return c, nil
@@ -129,6 +125,7 @@ func haveOneInCommon(a, b []string) bool {
 
 func (c *Copy) adopt(file string, stored copyFile) {
 	c.file = file
+	c.isStored = true
 	c.head.Source = generic.SortedSet(slices.Concat(stored.Source, c.head.Source))
 	c.head.Target = generic.SortedSet(slices.Concat(stored.Target, c.head.Target))
 	c.head.Time = stored.Time
@@ -152,11 +149,15 @@ func (c *Copy) CheckOrder(s snapshot.Snapshot) error {
 	return nil
 }
 
-// HasRandomPassword reports whether a user of the target still has the password that a restore has made up. The Copy may be nil.
-func (c *Copy) HasRandomPassword(u seed.User) bool {
-	shown := snapshot.FingerprintOf(u)
-	return c != nil && shown != "" && shown == c.head.RandomPasswords[u.Name]
-}
+// IsStored reports whether a restore has left the record. If not, Others describes the records for other addresses.
+func (c *Copy) IsStored() bool { return c.isStored }
+
+// Others describes the records for other addresses: "from a:8848 to b:8848".
+func (c *Copy) Others() []string { return c.others }
+
+// RandomPasswords returns the fingerprint of each password that a restore has made up, by user. A fingerprint is empty if the server
+// has not shown the hash.
+func (c *Copy) RandomPasswords() map[string]string { return c.head.RandomPasswords }
 
 // Record adds the result of a restore, and saves the record. The items of two sources never share a record, because a catch-up from the
 // larger source would delete the items of the smaller source.
@@ -203,14 +204,14 @@ func (c *Copy) recordItems(r, latest *Plan) {
 }
 
 func (c *Copy) recordPasswords(r *Plan, found snapshot.Snapshot) {
-	isMadeUp := map[string]bool{}
-	for _, u := range r.wanted.Users {
-		isMadeUp[u.Name] = u.Password == "" && r.written[snapshot.Key{Kind: snapshot.User, Name: u.Name}]
+	shown := map[string]string{}
+	for _, u := range found.Users {
+		shown[u.Name] = snapshot.FingerprintOf(u)
 	}
 
-	for _, u := range found.Users {
-		if isMadeUp[u.Name] {
-			c.head.RandomPasswords[u.Name] = snapshot.FingerprintOf(u)
+	for _, u := range r.wanted.Users {
+		if u.Password == "" && r.written[userKey(u.Name)] {
+			c.head.RandomPasswords[u.Name] = shown[u.Name]
 		}
 	}
 }

@@ -2,7 +2,6 @@ package restore
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -101,12 +100,8 @@ type ExpiredSetting struct {
 	Fields []string
 }
 
-// ExpiredSettings compares the record with both sides. It leaves out what either side has not shown. The Copy may be nil.
+// ExpiredSettings compares the record with both sides. It leaves out what either side has not shown.
 func (c *Copy) ExpiredSettings(source, target snapshot.Snapshot) (all []ExpiredSetting) {
-	if c == nil {
-		return nil
-	}
-
 	atSource := source.Items()
 	atTarget := target.Items()
 	usedAtSource := settingsInUse(source)
@@ -127,27 +122,6 @@ func (c *Copy) ExpiredSettings(source, target snapshot.Snapshot) (all []ExpiredS
 	}
 
 	return all
-}
-
-// CheckOtherRecords returns an error if a record for other addresses may be of the same move, and shows a lost setting. That happens
-// if a user writes localhost for a server that a restore has reached as 127.0.0.1. The signs are a common node, or that the target
-// has the service of the setting. Neither is a proof, so the user must decide.
-func (c *Copy) CheckOtherRecords(source, target snapshot.Snapshot) error {
-	services := target.ServicesByKey()
-
-	for _, other := range c.others {
-		sharesNode := haveOneInCommon(other.head.Source, c.head.Source) || haveOneInCommon(other.head.Target, c.head.Target)
-		mayBeLostHere := func(s ExpiredSetting) bool {
-			_, hasService := services[s.Owner()]
-			return s.IsLost && (sharesNode || hasService)
-		}
-
-		if slices.ContainsFunc(other.ExpiredSettings(source, target), mayBeLostHere) {
-			return fmt.Errorf("a restore from %s to %s has copied settings that both clusters lack: use those addresses if they are of these clusters, "+
-				"and else move %s away", strings.Join(other.head.Source, ","), strings.Join(other.head.Target, ","), other.file)
-		}
-	}
-	return nil
 }
 
 func (s copiedSetting) fields() []string {
@@ -191,6 +165,3 @@ func (c *Copy) SaveLost(keys []snapshot.Key, target snapshot.Snapshot) (file str
 
 	return file, lost.partOf(target).Save(file)
 }
-
-// IsEmpty reports whether no restore has recorded an item. The Copy may be nil.
-func (c *Copy) IsEmpty() bool { return c == nil || len(c.items)+len(c.settings) == 0 }

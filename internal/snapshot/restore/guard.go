@@ -5,14 +5,18 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/generic"
+	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -46,6 +50,7 @@ type connection struct {
 func (r *Plan) connect(node *fixtures.Target) connection {
 	c := client.New(node, r.options.Rate)
 	c.API = r.api
+	c.Version = r.found.Version()
 
 	return connection{client: c, items: capture.NewItemReader(c, node, r.found.Version(), r.wanted.Services)}
 }
@@ -94,11 +99,25 @@ func (c connection) write(ctx context.Context, r api.Request, g guard, allows fu
 			return true
 		}
 
+		a.Body = secretsIn(r).Hide(a.Body)
 		err = client.AnswerError{Answer: a}
 		return isRefusal(a)
 	})
 
 	return err
+}
+
+// secretsIn returns the values of a write that no output may have. The error of a server or a gateway can repeat them.
+func secretsIn(r api.Request) redact.Secrets {
+	var values []string
+	for _, name := range []string{"content", snapshot.DataKeyAttribute, "password", "metadata", "healthChecker"} {
+		values = slices.Concat(values, r.Form[name], r.Query[name])
+	}
+	if publication, is := r.Payload.(wire.ConfigPublishRequest); is {
+		values = append(values, string(generic.Deref(publication.Content, "")))
+	}
+
+	return redact.In("", values...)
 }
 
 func (c connection) read(ctx context.Context, g guard) client.Result[snapshot.Item] {

@@ -54,5 +54,5 @@ func (c *Copy) recordMoved(r *Plan) {
 	maps.DeleteFunc(c.moved, func(key snapshot.Key, _ bool) bool { return r.items[key].Count > 0 })
 }
 
-// HasMoved reports whether the user has kept a persistent instance that only the target has. The Copy may be nil.
-func (c *Copy) HasMoved(key snapshot.Key) bool { return c != nil && c.moved[key] }
+// HasMoved reports whether the user has kept a persistent instance that only the target has.
+func (c *Copy) HasMoved(key snapshot.Key) bool { return c.moved[key] }

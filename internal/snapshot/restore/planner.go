@@ -196,11 +196,14 @@ func (p *planner) updateCluster(id api.Service, c seed.Cluster) api.Request {
 	}
 
 	write := p.API.UpdateCluster(id, c.Name, checks).With("metadata", metadataJSON(c.Metadata, nil))
-	if p.IsV3() {
-		return write
+	if !p.IsV3() { // this route has no parameter for the group
+		write = write.With("serviceName", id.Grouped()).Without("groupName")
+	}
+	if c.Checker.Password != nil || c.Checker.Headers != "" { // servers and gateways log the query
+		write = write.InForm()
 	}
 
-	return write.With("serviceName", id.Grouped()).Without("groupName") // this route has no parameter for the group
+	return write
 }
 
 func instanceOf(s api.Service, i seed.Instance) api.Instance {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -31,14 +32,20 @@ func (p *planner) statements(wanted snapshot.Snapshot) (all []string) {
 	return all
 }
 
-// AccountAdvice says, after Apply, how users get back what no API writes. It is a paragraph for a terminal, or empty.
-func (r *Plan) AccountAdvice() string {
+// AccountAdvice says, after Apply, how users get back what no API writes. It is a paragraph for a terminal, or empty. The statements have
+// the hashes of passwords, and output ends up in the logs of CI, so save writes them to a private file, and returns its path.
+func (r *Plan) AccountAdvice(save func(statements string) (file string, err error)) (string, error) {
 	if len(r.Statements) == 0 {
-		return ""
+		return "", nil
 	}
 	if r.found.About().Storage != snapshot.EmbeddedStorage {
-		return "\nNo API sets the hash of a password, or the role of administrators. To put them back, run this in the database:\n" +
-			strings.Join(r.Statements, "\n") + "\nUntil then, these users cannot log in as before.\n"
+		file, err := save(strings.Join(r.Statements, "\n") + "\n")
+		if err != nil {
+			return "", fmt.Errorf("expected to save the SQL that puts back passwords and administrators: %w: correct that, and repeat this command", err)
+		}
+
+		return "\nNo API sets the hash of a password, or the role of administrators. To put them back, run this file in the database:\n  " +
+			plaintext.Line(file) + "\nUntil then, these users cannot log in as before.\n", nil
 	}
 
 	// A password that was set again has another hash for good, so only the users of this restore are named.
@@ -49,11 +56,20 @@ func (r *Plan) AccountAdvice() string {
 		}
 	}
 	if len(names) == 0 {
-		return ""
+		return "", nil
 	}
 
 	return "\nNo API sets the hash of a password, and embedded storage offers no SQL. " +
-		"Set the passwords of these users again, in the console or over the API: " + strings.Join(names, ", ") + "\n"
+		"Set the passwords of these users again, in the console or over the API: " + strings.Join(names, ", ") + "\n", nil
+}
+
+// SaveStatements writes SQL to a new file in a directory, which only its owner can read, and returns the absolute path of that file.
+func SaveStatements(dir, statements string) (file string, err error) {
+	if file, err = newPrivateFile(dir, "accounts", ".sql"); err != nil {
+		return "", err
+	}
+
+	return file, atomicfile.WriteFile(file, []byte(statements), 0o600)
 }
 
 // sqlText returns a literal. Databases and their modes disagree about backslashes, and terminals about control characters, so such a

@@ -29,15 +29,19 @@ type Clusters struct {
 	Old, New snapshot.Snapshot
 	// Unread describes what else could not be read, such as the clients of members that were not named.
 	Unread []string
-	// HasRandomPassword reports whether a user of the new cluster still has the password that a restore has made up.
-	HasRandomPassword func(seed.User) bool
+	// RandomPasswords is as restore.Copy.RandomPasswords.
+	RandomPasswords map[string]string
+	// Unlisted has what was counted in the database of the old cluster.
+	Unlisted Counts
 	// HasMoved reports whether the user has kept a persistent instance that only the new cluster has.
 	HasMoved   func(snapshot.Key) bool
 	Identities Identities
 
-	// Expired has the copied settings that the old cluster has dropped. LacksRecord is true if this machine knows of no copy.
-	Expired     []restore.ExpiredSetting
-	LacksRecord bool
+	// Expired has the copied settings that the old cluster has dropped.
+	Expired []restore.ExpiredSetting
+	// LacksRecord is true if this machine knows of no copy between these addresses. OtherRecords describes the copies that it knows.
+	LacksRecord  bool
+	OtherRecords []string
 	// SaveLost writes lost settings to a file, and returns the command that puts them back.
 	SaveLost func([]snapshot.Key) (command string, err error)
 	// Accepted names the items whose loss the user accepts.
@@ -78,7 +82,11 @@ func Decide(c Clusters) Result {
 			continue
 		}
 
-		r.Differences = append(r.Differences, f.text)
+		if remedies[f.cause].isDoubt {
+			r.Unread = append(r.Unread, f.text)
+		} else {
+			r.Differences = append(r.Differences, f.text)
+		}
 		open = append(open, f)
 	}
 
@@ -130,11 +138,12 @@ func (c Clusters) notVisible(d compare.Diff) []string {
 			"the access log of the old cluster shows most of them",
 		"whether the passwords of users are the same: log in at the new cluster with each account",
 	}
-	if c.LacksRecord {
-		lines = append(lines, "settings that both clusters have dropped: this machine has no record of a restore between these addresses")
-	}
-	if len(d.Omitted) > 0 {
-		lines = append(lines, strings.Join(d.Omitted, "; "))
+
+	omitted := slices.DeleteFunc(slices.Clone(d.Omitted), func(name string) bool { // these are counted, or are findings
+		return slices.ContainsFunc(c.Old.UnlistedKinds(), func(kind snapshot.UnlistedKind) bool { return kind.Name == name })
+	})
+	if len(omitted) > 0 {
+		lines = append(lines, strings.Join(omitted, "; "))
 	}
 
 	return lines
@@ -204,7 +213,7 @@ func (r Result) conclusion() string {
 		}
 		return "Yes: " + data + ", and no client is seen there. Check what was not seen, and keep its data for a rollback."
 	case Unknown:
-		return "Not known: no client and no difference was found, but not all could be read."
+		return `Not known: no client and no difference was found, but see the lines "not read".`
 	}
 
 	text := "No."

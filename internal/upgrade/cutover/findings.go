@@ -1,6 +1,7 @@
 package cutover
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -11,27 +12,57 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
 
-// finding is an item because of which the answer is no.
+// finding is a reason against a yes.
 type finding struct {
+	// It is about one item with a key, or else about a whole kind of data.
 	key   snapshot.Key
+	kind  string
 	cause cause
 	text  string
 }
 
 // name is how --accept-loss names the item.
-func (f finding) name() string { return plaintext.Line(f.key.String()) }
+func (f finding) name() string { return cmp.Or(f.kind, plaintext.Line(f.key.String())) }
 
 func (c Clusters) findings(d compare.Diff) []finding {
-	all := slices.Concat(c.lostSettings(), c.failedChecks(), c.differences(d))
+	all := slices.Concat(c.lostSettings(), c.failedChecks(), c.differences(d), c.passwords(), c.unlisted())
 	for _, each := range d.DisagreedAfter {
 		if key := snapshot.KeyOfDisagreement(each); key.Kind != snapshot.Ephemeral {
-			all = append(all, finding{key, nodesDisagree, "in the new cluster: " + snapshot.DescribeDisagreement(each)})
+			all = append(all, finding{key: key, cause: nodesDisagree, text: "in the new cluster: " + snapshot.DescribeDisagreement(each)})
 		}
 	}
+	if c.LacksRecord {
+		text := "whether both clusters have dropped copied settings: this machine has no record of a restore between these addresses"
+		if len(c.OtherRecords) > 0 {
+			text += ", only " + plaintext.List(c.OtherRecords, ", and ", 3)
+		}
+		all = append(all, finding{kind: "record of copies", cause: noRecord, text: text})
+	}
+
+	return all
+}
+
+// passwords finds the copied users who cannot log in. The same password has another hash each time that it is set, so only the record
+// of the restore that has created a user can tell a random password from a chosen one. No restore creates an administrator.
+func (c Clusters) passwords() (all []finding) {
+	oldHashes := map[string]string{}
+	for _, u := range c.Old.Users {
+		oldHashes[u.Name] = snapshot.FingerprintOf(u)
+	}
+
 	for _, u := range c.New.Users {
-		if c.HasRandomPassword(u) {
-			key := snapshot.Key{Kind: snapshot.User, Name: u.Name}
-			all = append(all, finding{key, randomPassword, key.String() + ": still has the random password of the restore"})
+		key := snapshot.Key{Kind: snapshot.User, Name: u.Name}
+		oldHash, isOfOld := oldHashes[u.Name]
+		hash := snapshot.FingerprintOf(u)
+		random, wasCreated := c.RandomPasswords[u.Name]
+		isAdministrator := slices.Contains(c.New.Roles, seed.Role{Role: snapshot.AdministratorRole, User: u.Name})
+
+		switch {
+		case hash != "" && hash == random:
+			all = append(all, finding{key: key, cause: randomPassword, text: key.String() + ": still has the random password of the restore"})
+		case hash != "" && (hash == oldHash || random != ""): // the old password is back, or somebody has set a password
+		case wasCreated || (isOfOld && !isAdministrator):
+			all = append(all, finding{key: key, cause: unknownPassword, text: "whether " + key.String() + " still has the random password of a restore"})
 		}
 	}
 
@@ -48,9 +79,9 @@ func (c Clusters) lostSettings() (all []finding) {
 		switch {
 		case !s.IsLost:
 		case len(s.Fields) == 0:
-			all = append(all, finding{s.Key, lostWithoutValues, text})
+			all = append(all, finding{key: s.Key, cause: lostWithoutValues, text: text})
 		default:
-			all = append(all, finding{s.Key, lostWithValues, text + ": " + strings.Join(s.Fields, ", ")})
+			all = append(all, finding{key: s.Key, cause: lostWithValues, text: text + ": " + strings.Join(s.Fields, ", ")})
 		}
 	}
 
@@ -68,7 +99,7 @@ func (c Clusters) failedChecks() (all []finding) {
 	})
 
 	for _, key := range slices.SortedFunc(maps.Keys(failed), snapshot.CompareKeys) {
-		all = append(all, finding{key, failedCheck, key.String() + ": healthy only at the old cluster"})
+		all = append(all, finding{key: key, cause: failedCheck, text: key.String() + ": healthy only at the old cluster"})
 	}
 
 	return all
@@ -85,12 +116,12 @@ func (c Clusters) differences(d compare.Diff) (all []finding) {
 		_, isOfOldService := oldServices[change.Owner()]
 		switch {
 		case change.Kind == snapshot.Service && change.How == snapshot.Changed && change.IsLoss(): // clients do not get what is stored
-			all = append(all, finding{change.Key, notServed, change.String()})
+			all = append(all, finding{key: change.Key, cause: notServed, text: change.String()})
 		case change.Kind == snapshot.Ephemeral || change.Kind == snapshot.Service: // they come and go with the clients
 		case change.Kind == snapshot.Settings && !isOfOldService: // the old cluster has removed the service that its clients have left
 		case change.How == snapshot.New && (compare.IsBuiltInAdministrator(change.Key) || belongsToNew[change.Key]):
 		case change.How == snapshot.New || change.IsLoss():
-			all = append(all, finding{change.Key, c.causeOf(change), change.String() + sides[change.How]})
+			all = append(all, finding{key: change.Key, cause: c.causeOf(change), text: change.String() + sides[change.How]})
 		}
 	}
 

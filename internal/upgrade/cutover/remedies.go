@@ -26,6 +26,10 @@ const (
 	missingAdministrator
 	newAdministrator
 	otherAccess
+	unlistedData
+	uncountedData
+	noRecord
+	unknownPassword
 )
 
 type remedy struct {
@@ -34,6 +38,8 @@ type remedy struct {
 	withSQL string
 	// isAcceptable is true where no catch-up helps, and the user may want the state or be unable to change it.
 	isAcceptable bool
+	// isDoubt is true for a cause that makes the answer "unknown", and not "no".
+	isDoubt bool
 }
 
 const (
@@ -62,11 +68,11 @@ var remedies = map[cause]remedy{
 		"and write again what still differs"},
 	randomPassword: {
 		text:    "random passwords: set the password of each user in the console of the new cluster, or with PUT {users}",
-		withSQL: "; with an external database, the SQL that snapshot restore prints brings the old passwords back",
+		withSQL: "; with an external database, the SQL file of snapshot restore brings the old passwords back",
 	},
 	missingAdministrator: {
 		text:         "missing administrators: no API gives " + snapshot.AdministratorRole + ", so use the administrator of the new cluster",
-		withSQL:      "; with an external database, the SQL that snapshot restore prints gives that role",
+		withSQL:      "; with an external database, the SQL file of snapshot restore gives that role",
 		isAcceptable: true,
 	},
 	newAdministrator: {
@@ -78,6 +84,18 @@ var remedies = map[cause]remedy{
 		text:         "anonymous requests: give the new nodes the nacos.core.auth settings of the old nodes, and restart them",
 		isAcceptable: true,
 	},
+	unlistedData: {text: "data that no restore copies: publish it at the new cluster yourself", isAcceptable: true},
+	uncountedData: {
+		text: "data that no API lists: if the old cluster uses MySQL, name its database with --mysql, and this command counts the data. " +
+			"Otherwise make sure that nobody has published such data, or publish it at the new cluster too",
+		isAcceptable: true,
+	},
+	noRecord: {
+		text: "no record: ask on the machine that made the copies, and write the addresses as you did there. " +
+			"If you have copied the data in another way, compare the settings of your services with an earlier snapshot",
+		isAcceptable: true, isDoubt: true,
+	},
+	unknownPassword: {text: "unknown passwords: log in at the new cluster as each of these users", isAcceptable: true, isDoubt: true},
 }
 
 // remediesFor returns a line for each cause, and then a line with the flags that accept its items, if any flag does.

@@ -19,7 +19,7 @@ import (
 type Node struct {
 	Address, Version string
 	ContextPath      string
-	Members          []Member
+	Members          []api.Member
 	DoubleWrite      bool
 	// HTTPClients counts the clients with beats or subscriptions over UDP. Nacos 1.x does not count them.
 	HTTPClients int
@@ -34,26 +34,6 @@ type Node struct {
 	persistent, customized int
 	counted                bool
 	unread                 []string
-}
-
-// Member is an entry of the member list.
-type Member struct {
-	Address, State string
-	ExtendInfo     struct {
-		RaftMetaData struct {
-			MetaDataMap map[string]struct{ Leader, ErrMsg string }
-		}
-	}
-}
-
-func memberOf(m api.Member) Member {
-	groups := map[string]struct{ Leader, ErrMsg string }{}
-	for name, g := range m.RaftGroups {
-		groups[name] = struct{ Leader, ErrMsg string }{g.Leader, g.ErrMsg}
-	}
-	member := Member{Address: m.Address, State: m.State}
-	member.ExtendInfo.RaftMetaData.MetaDataMap = groups
-	return member
 }
 
 // getter reads the JSON of an answer, and reports whether it could.
@@ -77,10 +57,7 @@ func readNode(ctx context.Context, t *fixtures.Target, mode string) Node {
 		x := client.Do(ctx, r.HTTPRequest)
 		return x.Status == http.StatusOK && json.Unmarshal([]byte(x.Body), into) == nil
 	}
-	n := Node{Address: t.HTTP, Version: t.Version, ContextPath: t.ContextPath}
-	for _, m := range members.List(ctx, t.HTTPOptions()) {
-		n.Members = append(n.Members, memberOf(m))
-	}
+	n := Node{Address: t.HTTP, Version: t.Version, ContextPath: t.ContextPath, Members: members.List(ctx, t.HTTPOptions())}
 	n.expect("its members", len(n.Members) > 0)
 	var state map[string]string
 	get(&state, api.V1.GetState()) // Nacos 3 does not have it

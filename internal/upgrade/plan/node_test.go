@@ -94,7 +94,7 @@ func listing(members int, groups ...string) Node {
 
 	n := Node{Address: "target"}
 	for _, address := range numbered(members) {
-		n.Members = append(n.Members, memberOf(api.Member{Address: address, State: "UP", RaftGroups: raft}))
+		n.Members = append(n.Members, api.Member{Address: address, State: "UP", RaftGroups: raft})
 	}
 	return n
 }

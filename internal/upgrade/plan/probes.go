@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
@@ -87,14 +88,9 @@ func unhealthy(u transition, _ []string) (truth, string) {
 			if m.State != "UP" {
 				trouble = append(trouble, fmt.Sprintf("%s sees %s as %s", n.Address, m.Address, m.State))
 			}
-			for name, g := range m.ExtendInfo.RaftMetaData.MetaDataMap {
-				if g.ErrMsg != "" {
-					cause := stackFrames.ReplaceAllString(g.ErrMsg, "")
-					trouble = append(trouble, fmt.Sprintf("the Raft group %s has stopped at %s: %s", name, m.Address, cause))
-				} else if g.Leader == "" {
-					trouble = append(trouble, fmt.Sprintf("the Raft group %s has no leader at %s", name, m.Address))
-				}
-			}
+		}
+		for _, phrase := range members.DescribeGroups(members.StoppedGroupsIn(n.Members)) {
+			trouble = append(trouble, stackFrames.ReplaceAllString(phrase, ""))
 		}
 		if first := u.Nodes[0]; n.Version != first.Version {
 			trouble = append(trouble, fmt.Sprintf("%s has version %s, %s has %s", first.Address, first.Version, n.Address, n.Version))

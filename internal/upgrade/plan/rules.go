@@ -245,7 +245,7 @@ func (u transition) embedded() truth {
 func (u transition) seenEmbedded() truth {
 	for _, n := range u.Nodes {
 		for _, m := range n.Members {
-			if groups := m.ExtendInfo.RaftMetaData.MetaDataMap; len(groups) > 0 && len(n.Members) > 1 {
+			if groups := m.RaftGroups; len(groups) > 0 && len(n.Members) > 1 {
 				_, replicated := groups["nacos_config"]
 				return truthOf(replicated)
 			}

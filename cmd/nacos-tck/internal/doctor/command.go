@@ -31,7 +31,7 @@ func New() *cobra.Command {
 
 It does what the client does: run it on the client's machine, with the client's address and account. It changes nothing.
 The server or the files prove each problem. A note is not proven, so check it by hand.
-The exit code is 1 if it finds a problem, otherwise 0. It lists what it has not examined.
+The exit code is 1 if it finds a problem, 2 if the server has failed to answer a read, and otherwise 0. It lists what it has not examined.
 Where files cannot tell, "nacos-tck client watch" shows what a running application really asks for.`,
 		Example: `  nacos-tck doctor http://127.0.0.1:8848
   nacos-tck doctor http://127.0.0.1:8848 --service orders --client 2.3.0
@@ -137,6 +137,9 @@ func (f *doctorFlags) print(c *cobra.Command, report *doctor.Report) error {
 	}
 	if report.HasProblem() {
 		return exit.With(reports.ExitFailed, nil)
+	}
+	if report.HasUnansweredRead() {
+		return exit.With(reports.ExitInconclusive, nil)
 	}
 	return nil
 }

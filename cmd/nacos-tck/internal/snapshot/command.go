@@ -23,6 +23,7 @@ type snapshotFlags struct {
 	catchUp    bool
 	sameSource bool
 	healthy    string
+	accepted   []string
 	rateName   string
 }
 
@@ -57,7 +58,7 @@ func (f *snapshotFlags) command(c *cobra.Command) Command {
 
 	return Command{
 		Options: f.options, Update: f.update, CatchUp: f.catchUp, IsSameSource: f.sameSource, HealthyInstances: restore.Choice(f.healthy),
-		Out: c.OutOrStdout(), WithTarget: f.target.Command, Connect: f.connector(c, true),
+		AcceptedLosses: f.accepted, Out: c.OutOrStdout(), WithTarget: f.target.Command, Connect: f.connector(c, true),
 	}
 }
 
@@ -153,6 +154,8 @@ func newRestore() *cobra.Command {
 It prints its plan, and writes only with --apply. It deletes nothing and replaces no value, so it is safe to repeat.
 With --update it also puts back the fields that an item has lost, such as the tags of a configuration.
 
+It writes nothing if that would make data easier to read, as on a server that asks for no login while the old server did.
+
 With --catch-up it also changes and deletes the items that the cluster of the snapshot has changed or deleted since the last restore
 from this machine. An item that has also changed on the server is a conflict, and stays. If the snapshot lacks most of the items
 of that restore, it may be of another cluster: nothing is written, and the exit code is 1, unless you add --same-source.
@@ -185,6 +188,7 @@ snapshot or the server did not show all data.`,
 	c.Flags().BoolVar(&f.catchUp, "catch-up", false, "also bring the changes and deletions since the last restore")
 	c.Flags().BoolVar(&f.sameSource, "same-source", false, "confirm a catch-up from a snapshot that lacks most of the copied items")
 	c.Flags().StringVar(&f.healthy, "healthy-instances", "", "`choice` for healthy persistent instances that the snapshot lacks: keep or delete")
+	c.Flags().StringArrayVar(&f.accepted, "accept-loss", nil, "write although the server lacks this `protection` of the data; can be repeated")
 	c.Flags().BoolVar(&apply, "apply", false, "make the writes of the plan")
 	f.register(c, rateFlag)
 	return c

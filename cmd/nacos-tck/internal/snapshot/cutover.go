@@ -14,10 +14,12 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/launch/mysql"
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/cutover"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -26,7 +28,7 @@ import (
 func NewCutover() *cobra.Command {
 	var f snapshotFlags
 	var asJSON bool
-	var accepted []string
+	var dsn string
 	c := &cobra.Command{
 		Use:   "cutover OLD NEW",
 		Short: "Tell whether the old cluster of a move can be switched off",
@@ -36,10 +38,11 @@ OLD and NEW are the URLs of all nodes, or kube://NAMESPACE. Both get the same lo
 The command lists the clients that are left at OLD,
 the consumers that do not see their providers, the data that differs, and what no server can show. It also names the instances
 that are healthy only at OLD, and the settings that a restore from this machine has copied, and that both clusters have dropped since.
+No restore copies the releases for a tag, so the answer is no unless the database of OLD counts none, or you accept their loss.
 The lines "to do" have a remedy for each.
 
-The exit code is 0 if the data is equal and no client is seen at OLD, 1 if not, and 2 if not all could be read.
-Two names for one server are refused.`,
+The exit code is 0 if the data is equal and no client is seen at OLD, 1 if not, and 2 if not all could be read,
+or if this machine has no record of the copies. Two names for one server are refused.`,
 		Example: "  nacos-tck upgrade cutover old-0,old-1,old-2 new-0,new-1,new-2 --user nacos",
 		RunE: func(c *cobra.Command, args []string) error {
 			if f.servers() != "" {
@@ -56,7 +59,15 @@ Two names for one server are refused.`,
 			}
 
 			command := f.command(c)
-			command.AcceptedLosses = accepted
+			if dsn != "" {
+				database, err := mysql.OpenExisting(dsn)
+				if err != nil {
+					return exit.Usage("--mysql: %w", err)
+				}
+				defer database.Close()
+				command.OldDatabase = database
+			}
+
 			command.Connect = command.withOptionalLogin(args[0], f.connector(c, false))
 			if f.servers() == "" {
 				command.WithTarget = func(words ...string) string { return f.target.Command(append(words, f.flagFor(args[1]))...) }
@@ -66,7 +77,8 @@ Two names for one server are refused.`,
 		},
 	}
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
-	c.Flags().StringArrayVar(&accepted, "accept-loss", nil, "do not count this `item`, as a line \"to do\" names it; can be repeated")
+	c.Flags().StringArrayVar(&f.accepted, "accept-loss", nil, "do not count this `item`, as a line \"to do\" names it; can be repeated")
+	c.Flags().StringVar(&dsn, "mysql", "", "`DSN` of the database of OLD, with its schema, in which to count what no API lists")
 	f.register(c, readRateFlag)
 	help.Hide(c, "namespace")
 
@@ -158,6 +170,11 @@ func (c Command) readClusters(ctx context.Context, oldURLs, newURLs string) (fou
 	}
 
 	c.addRecord(&found)
+	if c.OldDatabase != nil {
+		if found.Unlisted, err = cutover.CountInDatabase(ctx, found.Old, c.OldDatabase); err != nil {
+			return found, exit.Usage("--mysql: %w", err)
+		}
+	}
 
 	c.Options.Expected = found.New.Services
 	c.Options.AllClients = true
@@ -166,6 +183,9 @@ func (c Command) readClusters(ctx context.Context, oldURLs, newURLs string) (fou
 			found.Unread = append(found.Unread, "the clients of some members of the old cluster: "+err.Error()+": name all of its nodes")
 		}
 		capture.AddInventory(ctx, found.Old, t.All(), c.Options)
+		if c.OldDatabase == nil {
+			found.Unlisted = cutover.CountInEmbeddedStorage(ctx, found.Old, t.HTTPOptions())
+		}
 
 		return exit.Default(reports.ExitInterrupted, ctx.Err())
 	})
@@ -176,16 +196,15 @@ func (c Command) readClusters(ctx context.Context, oldURLs, newURLs string) (fou
 // addRecord adds what the restores from this machine know about the two clusters.
 func (c Command) addRecord(found *cutover.Clusters) {
 	copied, err := findCopy(found.Old, found.New.Addresses())
-	if err == nil {
-		err = copied.CheckOtherRecords(found.Old, found.New)
-	}
 	if err != nil {
-		found.Unread = append(found.Unread, "whether copied settings are lost, or users still have random passwords: "+err.Error())
+		found.Unread = append(found.Unread, "whether copied settings are lost: "+err.Error())
+		copied = restore.NewCopy()
 	}
 
-	found.HasRandomPassword = copied.HasRandomPassword
+	found.LacksRecord = err == nil && !copied.IsStored()
+	found.OtherRecords = copied.Others()
+	found.RandomPasswords = copied.RandomPasswords()
 	found.HasMoved = copied.HasMoved
-	found.LacksRecord = copied.IsEmpty()
 	found.Expired = copied.ExpiredSettings(found.Old, found.New)
 	found.SaveLost = func(keys []snapshot.Key) (string, error) {
 		file, err := copied.SaveLost(keys, found.New)

@@ -16,6 +16,7 @@ import (
 	"net/netip"
 	"net/url"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -37,6 +38,8 @@ const (
 	shortList   = "short list"
 	// emptyList also has the total 0.
 	emptyList = "empty list"
+	// without is followed by the path of the property that the answer leaves out.
+	without = "without "
 )
 
 // failure is one request that fails each time, on all its pages. The zero value is no failure.
@@ -133,7 +136,11 @@ func (p *proxy) pass(request string, body []byte) []byte {
 	defer p.mu.Unlock()
 
 	if p.failure.request == request {
-		body, _ = shorten(body, p.failure.how)
+		if path, isOmission := strings.CutPrefix(p.failure.how, without); isOmission {
+			body, _ = omit(body, path)
+		} else {
+			body, _ = shorten(body, p.failure.how)
+		}
 	}
 	if !p.isHealthy() {
 		return body
@@ -146,11 +153,47 @@ func (p *proxy) pass(request string, body []byte) []byte {
 			ways = append(ways, emptyList)
 		}
 	}
+	_, paths := omit(body, "")
+	for _, path := range paths {
+		ways = append(ways, without+path)
+	}
+
 	for _, how := range ways {
 		p.possible[failure{request, how}] = true
 	}
 
 	return body
+}
+
+// omit takes the property with a path such as "data.hosts.ip" out of an answer, in all rows. It also returns the paths of all properties.
+func omit(body []byte, omitted string) (shortened []byte, paths []string) {
+	var whole any
+	if err := json.Unmarshal(body, &whole); err != nil {
+		return body, nil
+	}
+
+	var visit func(value any, prefix string)
+	visit = func(value any, prefix string) {
+		switch value := value.(type) {
+		case []any:
+			for _, row := range value {
+				visit(row, prefix)
+			}
+		case map[string]any:
+			for name, child := range value {
+				paths = append(paths, prefix+name)
+				if prefix+name == omitted {
+					delete(value, name)
+				} else if name != "metadata" { // its keys are those of the user
+					visit(child, prefix+name+".")
+				}
+			}
+		}
+	}
+	visit(whole, "")
+	shortened, _ = json.Marshal(whole)
+
+	return shortened, paths
 }
 
 // shorten takes the last row, or all rows, out of a list that has a total.

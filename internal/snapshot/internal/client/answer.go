@@ -47,6 +47,13 @@ func (e AnswerError) Cause() string {
 	return snapshot.Failed
 }
 
+// unexpectedError is an answer with status 200 that has another form. Its text leaves out the body, which can be a content.
+type unexpectedError struct{ answer AnswerError }
+
+func (e unexpectedError) Error() string { return "status 200 with an answer of another form" }
+
+func (e unexpectedError) Unwrap() error { return e.answer }
+
 // AnswerIn returns the answer in an error, if there is one.
 func AnswerIn(err error) AnswerError {
 	e, _ := errors.AsType[AnswerError](err)

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"net/url"
@@ -53,17 +54,19 @@ func (c *Client) Details(id api.Config) api.Request {
 
 // ReadConfig reads a configuration with its attributes. A configuration that is found has a content.
 func (c *Client) ReadConfig(ctx context.Context, id api.Config) Result[ConfigJSON] {
-	return Decode(ctx, c, c.Details(id), func(a api.Answer, header map[string]string) (found ConfigJSON, err error) {
+	details := c.Details(id)
+
+	return Decode(ctx, c, details, func(a api.Answer, header map[string]string) (found ConfigJSON, err error) {
 		if IsBareContent(a, header) {
 			return ConfigJSON{Content: &a.Body, Type: header["Config-Type"], IsBasic: true}, nil
 		}
 
 		isUnderstood := c.unmarshal(a, &found)
 		if !isUnderstood {
-			return found, AnswerError{Answer: a}
+			return found, unexpectedError{AnswerError{Answer: a}}
 		}
 
-		return found, Require(found.Content != nil, "a content")
+		return found, cmp.Or(Require(found.Content != nil, "a content"), checkProperties(details, c.Version, a.Body))
 	})
 }
 

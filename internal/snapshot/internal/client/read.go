@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,10 +26,10 @@ func readJSON[T any](ctx context.Context, c *Client, r api.Request, unmarshal fu
 	return Decode(ctx, c, r, func(a api.Answer, _ map[string]string) (value T, err error) {
 		isUnderstood := unmarshal(a, &value)
 		if !isUnderstood {
-			return value, AnswerError{Answer: a}
+			return value, unexpectedError{AnswerError{Answer: a}}
 		}
 
-		return value, check(value)
+		return value, cmp.Or(check(value), checkProperties(r, c.Version, a.Body))
 	})
 }
 

@@ -1,0 +1,134 @@
+package members
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// A member shows a Raft group only once that group has had a leader or an error. A single server that returns with another address
+// is no longer a member of its own groups, so it elects nobody, and shows no group at all. It is UP nevertheless, and lists only the
+// persistent data of its last Raft snapshot, if it has one. So the groups that a member shows prove nothing without the groups that
+// its release must have.
+//
+// A busy server can also fail to show one group that works: if the group elects its leader before its own start has ended, the report
+// of that leader is lost until the next restart. So one missing group beside others is only a doubt.
+//
+// Source: the callers of addRequestProcessors in nacos 1.4.0 to 3.0.3, JRaftProtocol.init and NacosStateMachine.onLeaderStart; both
+// cases were measured on 2.5.1.
+
+// SwitchGroup has the switches, and in Nacos 1.4 all other persistent data of naming too.
+const SwitchGroup = "naming_persistent_service"
+
+// RequiredGroups returns the Raft groups of naming that a node of a version must show. state is the State of its cluster, and may be nil.
+func RequiredGroups(version string, state map[string]any) (groups []string) {
+	const firstWithSwitchesInRaft = "2.4.1"
+
+	if state["function_mode"] == "config" {
+		return nil
+	}
+
+	isSince := func(first string) bool { return release.Compare(version, first) >= 0 }
+	if isSince("2.0.0") {
+		groups = []string{"naming_instance_metadata", "naming_persistent_service_v2", "naming_service_metadata"}
+	}
+
+	isClusterOf14 := release.Between(version, "1.4.0", "2.0.0") && StartMode(state) == ClusterMode
+	if isClusterOf14 || isSince(firstWithSwitchesInRaft) {
+		groups = append(groups, SwitchGroup)
+	}
+
+	return groups
+}
+
+// MissingGroups returns the required groups that a member does not show.
+func MissingGroups(m api.Member, required []string) []string {
+	return slices.DeleteFunc(slices.Clone(required), func(name string) bool {
+		_, isShown := m.RaftGroups[name]
+		return isShown
+	})
+}
+
+// DoubtfulGroup describes the one group that a member does not show beside its others. It is empty if there is no such group.
+func DoubtfulGroup(m api.Member) string {
+	if len(m.MissingGroups) != 1 || len(m.RaftGroups) == 0 {
+		return ""
+	}
+
+	return m.Address + " does not show whether the Raft group " + m.MissingGroups[0] + " has a leader; if it works, a restart shows that"
+}
+
+// addMissingGroups completes the member list of a node. It asks for the state only if a member may lack a group.
+func addMissingGroups(ctx context.Context, node wire.HTTPOptions, listed []api.Member) {
+	state := sync.OnceValue(func() map[string]any { return State(ctx, node) })
+	ofAnyCluster := map[string]any{"startup_mode": ClusterMode}
+
+	for i, m := range listed {
+		version := m.Version
+		if version == "" && len(listed) == 1 { // in a cluster, that is a member which has not reported yet
+			version, _ = state()["version"].(string)
+		}
+
+		if len(MissingGroups(m, RequiredGroups(version, ofAnyCluster))) > 0 {
+			listed[i].MissingGroups = MissingGroups(m, RequiredGroups(version, state()))
+		}
+	}
+}
+
+// StoppedGroups returns the Raft groups that have an error or no leader at a member that is up, or that have never started there.
+// Each has a description.
+func StoppedGroups(ctx context.Context, nodes []wire.HTTPOptions) map[string]string {
+	var listed []api.Member
+	for _, node := range nodes {
+		listed = append(listed, List(ctx, node)...)
+	}
+	return StoppedGroupsIn(listed)
+}
+
+// StoppedGroupsIn is StoppedGroups for member lists that have been read.
+func StoppedGroupsIn(listed []api.Member) map[string]string {
+	stopped := map[string]string{}
+	for _, m := range listed {
+		if cmp.Or(m.State, "UP") != "UP" { // what it last reported is out of date
+			continue
+		}
+		if DoubtfulGroup(m) == "" {
+			for _, name := range m.MissingGroups {
+				stopped[name] = cmp.Or(stopped[name], "has had no leader since the start of "+m.Address+", as after a change of its IP address")
+			}
+		}
+		for name, group := range m.RaftGroups {
+			if group.ErrMsg != "" {
+				stopped[name] = fmt.Sprintf("has stopped at %s: %s", m.Address, plaintext.Cut(group.ErrMsg, 200))
+			} else if group.Leader == "" && stopped[name] == "" {
+				stopped[name] = "has no leader at " + m.Address
+			}
+		}
+	}
+	return stopped
+}
+
+// DescribeGroups returns one phrase for each description of StoppedGroups, with the groups that share it.
+func DescribeGroups(stopped map[string]string) (phrases []string) {
+	names := map[string][]string{}
+	for _, name := range slices.Sorted(maps.Keys(stopped)) {
+		names[stopped[name]] = append(names[stopped[name]], name)
+	}
+
+	for _, description := range slices.Sorted(maps.Keys(names)) {
+		subject := "the Raft group " + names[description][0]
+		if others := len(names[description]) - 1; others > 0 {
+			subject += fmt.Sprintf(" (and %d more)", others)
+		}
+		phrases = append(phrases, subject+" "+description)
+	}
+	return phrases
+}
