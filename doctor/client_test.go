@@ -275,7 +275,8 @@ func TestLongPolls(t *testing.T) {
 func TestClusters(t *testing.T) {
 	t.Parallel()
 	const list = `{"code":200,"data":[{"address":"10.0.0.1:8848","state":"UP","extendInfo":{"version":"2.0.3",` +
-		`"raftMetaData":{"metaDataMap":{"naming_persistent_service":{"term":3%s}}}}}%s]}`
+		`"raftMetaData":{"metaDataMap":{"naming_persistent_service_v2":{"leader":"a"},"naming_service_metadata":{"leader":"a"},` +
+		`"naming_instance_metadata":{"leader":"a"},"naming_persistent_service":{"term":3%s}}}}}%s]}`
 	const leader, old = `,"leader":"10.0.0.1:7848"`, `,{"address":"10.0.0.2:8848","state":"UP","extendInfo":{"version":"1.4.1"}}`
 	server := refserver.RunT(t, refserver.WithLine(behaviour.Line20))
 	with := func(members, metrics string) *doctor.Report {
@@ -285,6 +286,7 @@ func TestClusters(t *testing.T) {
 	}
 	expectNoProblem(t, with(fmt.Sprintf(list, leader, ""), "{}"))
 	expect(t, with(fmt.Sprintf(list, "", ""), "{}"), "raft-leader", doctor.Problem, "naming_persistent_service has no leader")
+	expectIncomplete(t, with(strings.Replace(fmt.Sprintf(list, leader, ""), "_v2", "_other", 1), "{}"), "no-answer", "naming_persistent_service_v2")
 	const unreadableLog = leader + `,"errMsg":"Error [type=ERROR_TYPE_LOG, status=Status[EIO<1014>: Fail to append log entries]]"`
 	expect(t, with(fmt.Sprintf(list, unreadableLog, ""), "{}"), "raft-format", doctor.Problem, "naming_persistent_service at 10.0.0.1:8848")
 	newer := strings.Replace(fmt.Sprintf(list, unreadableLog, ""), "2.0.3", "2.2.3", 1)

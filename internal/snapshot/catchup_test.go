@@ -143,8 +143,7 @@ func TestTheRecordKnowsRandomPasswords(t *testing.T) {
 		catchUp(t, dir, s, nodes)
 
 		copied, _ := restore.FindCopy(dir, s, []string{nodes[0].HTTP})
-		g.Expect(copied.HasRandomPassword(take(t, nodes, capture.Options{}).Users[0])).To(BeTrue())
-		g.Expect(copied.HasRandomPassword(s.Users[0])).To(BeFalse())
+		g.Expect(copied.RandomPasswords()).To(HaveKeyWithValue("bob", snapshot.FingerprintOf(take(t, nodes, capture.Options{}).Users[0])))
 	})
 }
 

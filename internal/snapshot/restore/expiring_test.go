@@ -78,7 +78,7 @@ func TestOnlyAWrittenDeletionEndsTheRecordOfASetting(t *testing.T) {
 
 			record.recordSettings(&Plan{Steps: []Step{{Key: key, deletes: true}}, written: map[snapshot.Key]bool{key: isWritten}})
 
-			NewWithT(t).Expect(record.IsEmpty()).To(Equal(isWritten), key.String())
+			NewWithT(t).Expect(len(record.items)+len(record.settings) == 0).To(Equal(isWritten), key.String())
 		}
 	}
 }

@@ -139,9 +139,9 @@ func TestTheAdviceForPasswordsFitsTheStorage(t *testing.T) {
 		record := NewCopy()
 		g.Expect(record.Record(plan)).To(Succeed())
 
-		g.Expect(plan.AccountAdvice()).To(c.advice)
-		g.Expect(record.HasRandomPassword(plan.found.Users[0])).To(Equal(c.isCreated))
-		g.Expect(record.HasRandomPassword(seed.User{Name: "bob", PasswordHash: "another"})).To(BeFalse())
+		// The path of the file stands for its statements.
+		g.Expect(plan.AccountAdvice(func(statements string) (string, error) { return statements, nil })).To(c.advice)
+		g.Expect(record.RandomPasswords()["bob"] == snapshot.FingerprintOf(plan.found.Users[0])).To(Equal(c.isCreated))
 	}
 }
 

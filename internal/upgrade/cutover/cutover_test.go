@@ -11,6 +11,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
 
+var unlisted = []string{"tag variants and gray releases by rule", "betas without a released configuration"}
+
 func TestTheAnswer(t *testing.T) {
 	const (
 		empty    = `{}`
@@ -26,20 +28,19 @@ func TestTheAnswer(t *testing.T) {
 		answer                               cutover.Answer
 		text                                 string
 	}{
-		"equal":             {old: `configs: [{dataId: a, content: x}]`, now: `configs: [{dataId: a, content: x}]`, answer: cutover.Yes, text: "only read"},
-		"all have moved":    {old: empty, now: web, answer: cutover.Yes, text: "passwords"},
-		"an administrator":  {old: empty, now: `{users: [{name: nacos, password: a}], roles: [{user: nacos, role: ROLE_ADMIN}]}`, answer: cutover.Yes},
-		"a consumer":        {old: empty, now: web, inventory: consumer, answer: cutover.No, text: "127.0.0.13, at the old cluster: sees 0 of 1 providers of web"},
-		"an old content":    {old: `configs: [{dataId: a, content: y}]`, now: `configs: [{dataId: a, content: x}]`, answer: cutover.No, text: "content differs"},
-		"a missing item":    {old: `configs: [{dataId: a, content: x}]`, now: empty, answer: cutover.No, text: "only the old cluster"},
-		"a deleted item":    {old: empty, now: `services: [{name: db, instances: [{ip: 127.0.0.9, port: 9}]}]`, answer: cutover.No, text: "only the new cluster"},
-		"a moved instance":  {old: empty, now: `services: [{name: moved, instances: [{ip: 127.0.0.9, port: 9}]}]`, answer: cutover.Yes},
-		"a lost health":     {old: fmt.Sprintf(db, true), now: fmt.Sprintf(db, false), answer: cutover.No, text: "unhealthy-after-restart"},
-		"a random password": {old: `users: [{name: bob, password: a}]`, now: `users: [{name: bob, password: a}]`, answer: cutover.No, text: "random password"},
-		"unread clients":    {old: empty, now: empty, about: `unread: [{part: clients, cause: forbidden}], `, answer: cutover.Unknown, text: "--user"},
-		"unread data":       {old: empty, now: empty, about: `unread: [{part: configs, cause: failed}], `, answer: cutover.Unknown},
-		"a hidden version":  {old: empty, now: empty, about: `unread: [{part: users, cause: unsupported}], `, answer: cutover.Unknown, text: "gateway"},
-		"unnamed members":   {old: empty, now: empty, unnamed: []string{"name all of a,b"}, answer: cutover.Unknown, text: "name all of a,b"},
+		"equal":            {old: `configs: [{dataId: a, content: x}]`, now: `configs: [{dataId: a, content: x}]`, answer: cutover.Yes, text: "only read"},
+		"all have moved":   {old: empty, now: web, answer: cutover.Yes, text: "passwords"},
+		"an administrator": {old: empty, now: `{users: [{name: nacos, password: a}], roles: [{user: nacos, role: ROLE_ADMIN}]}`, answer: cutover.Yes},
+		"a consumer":       {old: empty, now: web, inventory: consumer, answer: cutover.No, text: "127.0.0.13, at the old cluster: sees 0 of 1 providers of web"},
+		"an old content":   {old: `configs: [{dataId: a, content: y}]`, now: `configs: [{dataId: a, content: x}]`, answer: cutover.No, text: "content differs"},
+		"a missing item":   {old: `configs: [{dataId: a, content: x}]`, now: empty, answer: cutover.No, text: "only the old cluster"},
+		"a deleted item":   {old: empty, now: `services: [{name: db, instances: [{ip: 127.0.0.9, port: 9}]}]`, answer: cutover.No, text: "only the new cluster"},
+		"a moved instance": {old: empty, now: `services: [{name: moved, instances: [{ip: 127.0.0.9, port: 9}]}]`, answer: cutover.Yes},
+		"a lost health":    {old: fmt.Sprintf(db, true), now: fmt.Sprintf(db, false), answer: cutover.No, text: "unhealthy-after-restart"},
+		"unread clients":   {old: empty, now: empty, about: `unread: [{part: clients, cause: forbidden}], `, answer: cutover.Unknown, text: "--user"},
+		"unread data":      {old: empty, now: empty, about: `unread: [{part: configs, cause: failed}], `, answer: cutover.Unknown},
+		"a hidden version": {old: empty, now: empty, about: `unread: [{part: users, cause: unsupported}], `, answer: cutover.Unknown, text: "gateway"},
+		"unnamed members":  {old: empty, now: empty, unnamed: []string{"name all of a,b"}, answer: cutover.Unknown, text: "name all of a,b"},
 		"an error for clients": {
 			old: empty, now: web, aboutNew: fmt.Sprintf(mismatch, snapshot.Service, "web", snapshot.GetsError), answer: cutover.Unknown, text: "an error",
 		},
@@ -63,8 +64,8 @@ func TestTheAnswer(t *testing.T) {
 
 			result := cutover.Decide(cutover.Clusters{
 				Old: cluster(c.old, "old", c.inventory, c.about), New: cluster(c.now, "new", "", c.aboutNew), Unread: c.unnamed,
-				HasRandomPassword: func(u seed.User) bool { return u.Name == "bob" },
-				HasMoved:          func(key snapshot.Key) bool { return key.Name == "DEFAULT_GROUP@@moved" },
+				Accepted: unlisted,
+				HasMoved: func(key snapshot.Key) bool { return key.Name == "DEFAULT_GROUP@@moved" },
 			})
 			g.Expect(result.Answer).To(Equal(c.answer), result.Text())
 			g.Expect(result.Text()).To(ContainSubstring(c.text))
@@ -101,7 +102,7 @@ func TestOneServerIsToldFromTwo(t *testing.T) {
 
 			empty := snapshot.Snapshot{Seed: seed.Seed{Snapshot: &seed.Snapshot{Inventory: &seed.Inventory{}}}}
 			g.Expect(ids.Check()).To(Succeed())
-			g.Expect(cutover.Decide(cutover.Clusters{Old: empty, New: empty, Identities: ids}).Answer).To(Equal(c.answer))
+			g.Expect(cutover.Decide(cutover.Clusters{Old: empty, New: empty, Identities: ids, Accepted: unlisted}).Answer).To(Equal(c.answer))
 		})
 	}
 }

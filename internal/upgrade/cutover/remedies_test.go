@@ -14,10 +14,11 @@ import (
 )
 
 const (
-	healthy   = `services: [{name: db, instances: [{ip: 127.0.0.9, port: 9}]}]`
-	unhealthy = `services: [{name: db, instances: [{ip: 127.0.0.9, port: 9, healthy: false}]}]`
-	user      = "users: [{name: ann, password: a}]\n"
-	admin     = user + "roles: [{user: ann, role: ROLE_ADMIN}]"
+	fingerprint = "sha256:1cae5165f6b79fd525e4fc4172a319311f1c7593d9cd8cb413006c6665918591"
+	healthy     = `services: [{name: db, instances: [{ip: 127.0.0.9, port: 9}]}]`
+	unhealthy   = `services: [{name: db, instances: [{ip: 127.0.0.9, port: 9, healthy: false}]}]`
+	user        = "users: [{name: ann, password: a}]\n"
+	admin       = user + "roles: [{user: ann, role: ROLE_ADMIN}]"
 )
 
 var webSettings = snapshot.ServiceKey(snapshot.Settings, seed.Service{Name: "web"}, "")
@@ -26,6 +27,9 @@ func clustersOf(g *WithT, old, now string) Clusters {
 	parse := func(data, address string) snapshot.Snapshot {
 		s, err := seed.Parse("data", []byte(cmp.Or(data, "{}")), nil)
 		g.Expect(err).To(Succeed())
+		for i := range s.Users {
+			s.Users[i].PasswordFingerprint = fingerprint
+		}
 		s.Snapshot = &seed.Snapshot{
 			Format: snapshot.CurrentFormat, Nodes: []seed.Node{{Address: address, Version: "2.5.1"}}, Inventory: &seed.Inventory{},
 		}
@@ -35,9 +39,9 @@ func clustersOf(g *WithT, old, now string) Clusters {
 
 	return Clusters{
 		Old: parse(old, "old"), New: parse(now, "new"),
-		HasRandomPassword: func(seed.User) bool { return false },
-		HasMoved:          func(snapshot.Key) bool { return false },
-		SaveLost:          func(keys []snapshot.Key) (string, error) { return "restore " + keys[0].String(), nil },
+		Unlisted: Counts{"tag variants and gray releases by rule": 0, "betas without a released configuration": 0},
+		HasMoved: func(snapshot.Key) bool { return false },
+		SaveLost: func(keys []snapshot.Key) (string, error) { return "restore " + keys[0].String(), nil },
 	}
 }
 
@@ -70,7 +74,7 @@ func TestEachNoHasARemedyForItsStorage(t *testing.T) {
 			item: "service settings of web", remedy: "set them again", isAcceptable: true,
 		},
 		"a random password": {
-			old: user, now: user, prepare: func(c *Clusters) { c.HasRandomPassword = func(seed.User) bool { return true } },
+			old: user, now: user, prepare: func(c *Clusters) { c.RandomPasswords = map[string]string{"ann": fingerprint} },
 			item: "user ann", remedy: "PUT /nacos/v1/auth/users", hasSQL: true,
 		},
 		"a missing administrator": {old: admin, now: user, item: "role ROLE_ADMIN of ann", remedy: "no API gives", isAcceptable: true, hasSQL: true},
@@ -130,4 +134,29 @@ func TestNacos3TakesAPasswordAtItsConsole(t *testing.T) {
 	clusters.New.Seed.Snapshot.Nodes[0].Version = "3.2.2"
 
 	g.Expect(clusters.remedyFor(randomPassword, nil)).To(ContainSubstring("PUT /v3/auth/user (username, newPassword) at the port of the console"))
+}
+
+func TestOnlyEvidenceShowsThatAPasswordIsNotRandom(t *testing.T) {
+	const other = "sha256:0000000000000000000000000000000000000000000000000000000000000000"
+
+	for name, c := range map[string]struct {
+		now, roles string
+		random     map[string]string
+		answer     Answer
+	}{
+		"the old hash":                    {now: fingerprint, answer: Yes},
+		"set after the restore":           {now: other, random: map[string]string{"ann": "sha256:1"}, answer: Yes},
+		"an administrator":                {now: other, roles: "roles: [{user: ann, role: ROLE_ADMIN}]", answer: Yes},
+		"as the restore has left it":      {now: other, random: map[string]string{"ann": other}, answer: No},
+		"created elsewhere":               {now: other, answer: Unknown},
+		"hidden now":                      {random: map[string]string{"ann": other}, answer: Unknown},
+		"hidden right after the creation": {now: other, random: map[string]string{"ann": ""}, answer: Unknown},
+	} {
+		g := NewWithT(t)
+		clusters := clustersOf(g, user+c.roles, user+c.roles)
+		clusters.New.Users[0].PasswordFingerprint = c.now
+		clusters.RandomPasswords = c.random
+
+		g.Expect(Decide(clusters).Answer).To(Equal(c.answer), name)
+	}
 }

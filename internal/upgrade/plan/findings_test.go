@@ -11,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 func expectProblems(t *testing.T, d Deployment, from, to, expected string) {
@@ -101,5 +102,5 @@ func TestRunningServers(t *testing.T) {
 		http.Post("http://"+server.Addr()+"/nacos/v1/ns"+c.write, "", nil)
 		expectProblems(t, read(), c.line, c.to, c.after)
 	}
-	expectProblems(t, Deployment{Nodes: []Node{{Members: []Member{{State: "DOWN"}}}}}, "2.5", "2.5", "health")
+	expectProblems(t, Deployment{Nodes: []Node{{Members: []api.Member{{State: "DOWN"}}}}}, "2.5", "2.5", "health")
 }

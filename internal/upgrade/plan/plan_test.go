@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 const (
@@ -97,7 +98,7 @@ func TestASingleServerLosesItsSwitches(t *testing.T) {
 	d.Data.Switches = []seed.Switch{{Entry: "pushCacheMillis", Value: "20000"}}
 	expectPlan(t, d, "2.4.0", "2.4.1", "switches", "pushCacheMillis=20000")
 	expectPlan(t, d, "2.4.1", "2.4.3", "", "!default switches")
-	cluster := Deployment{Data: d.Data, Nodes: []Node{{Members: []Member{{State: "UP"}, {State: "UP"}}}}}
+	cluster := Deployment{Data: d.Data, Nodes: []Node{{Members: []api.Member{{State: "UP"}, {State: "UP"}}}}}
 	expectPlan(t, cluster, "2.4.0", "2.4.1", "", "!default switches")
 }
 

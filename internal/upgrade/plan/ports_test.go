@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 func TestThePortsOfAllNodes(t *testing.T) {
@@ -36,7 +38,7 @@ func TestThePortsOfAllNodes(t *testing.T) {
 		g.Expect(evidence).To(ContainSubstring(c.evidence))
 	}
 
-	running := Deployment{Nodes: []Node{{Members: []Member{{Address: "a:8848", State: "UP"}, {Address: "a:8849", State: "UP"}}}}}
+	running := Deployment{Nodes: []Node{{Members: []api.Member{{Address: "a:8848", State: "UP"}, {Address: "a:8849", State: "UP"}}}}}
 	expectPlan(t, running, "1.4.3", "2.2.3", "path port-conflict")
 }
 

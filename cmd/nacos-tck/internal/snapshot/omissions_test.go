@@ -4,15 +4,23 @@ package snapshot
 
 import (
 	"maps"
+	"net/http"
 	"path/filepath"
 	"regexp"
 	"testing"
+	"testing/synctest"
 
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/internal/test/failing"
+	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire"
 )
 
 // allFields has another value than the default in each field.
@@ -58,23 +66,90 @@ func (s *site) save(name string) (saved snapshot.Snapshot, code int) {
 func TestASnapshotThatCountsAsWholeHasAllValues(t *testing.T) {
 	for _, line := range []behaviour.Line{"1.4", "2.5", "3.2"} {
 		var whole snapshot.Items
-		onEachFailure(t, 10, func(t *testing.T, p *proxy) {
+		onEachFailure(t, 10, func(t *testing.T, p *failing.Proxy) {
 			s := newSite(t)
 			s.start("old", line, allFields)
-			s.nodes["old"] = p.before(t, string(line), s.nodes["old"])
+			s.nodes["old"] = p.Before(t, string(line), s.nodes["old"])
 
 			saved, code := s.save("old")
 
 			// A refusal or a closed route is a true answer to the reads without a login.
 			items := saved.Items()
 			maps.DeleteFunc(items, func(key snapshot.Key, _ snapshot.Item) bool { return key.Kind == snapshot.Access })
-			if p.isHealthy() {
+			if p.IsHealthy() {
 				whole = items
 				s.Expect(code).To(BeZero(), s.out.String)
 			}
-			if code == 0 && !likeNull.MatchString(p.failure.how) {
+			if code == 0 && !likeNull.MatchString(p.Failure.How) {
 				s.Expect(items).To(Equal(whole))
 			}
 		})
 	}
+}
+
+// rewriting changes the answers of a server.
+func rewriting(line behaviour.Line, old, replacement string) refserver.Option {
+	b, _ := behaviour.ForLine(line)
+	b.Mutation.Rewrites = []behaviour.Rewrite{{When: "^GET", InResponse: true, Old: old, New: replacement}}
+
+	return refserver.WithBehaviour(b)
+}
+
+// withoutRaft is a single server that has returned with another address.
+func withoutRaft(line behaviour.Line) refserver.Option {
+	return rewriting(line, `"raftMetaData"`, `"other"`)
+}
+
+func TestNoFailureHidesThatRaftHasNeverStarted(t *testing.T) {
+	for _, line := range []behaviour.Line{"2.0", "2.5", "3.2"} {
+		onEachFailure(t, 5, func(t *testing.T, p *failing.Proxy) {
+			s := newSite(t)
+			s.start("old", line, configs("a"), withoutRaft(line))
+			s.nodes["old"] = p.Before(t, string(line), s.nodes["old"])
+
+			_, code := s.save("old")
+
+			s.Expect(code).To(Equal(reports.ExitInconclusive), s.out.String)
+			if p.IsHealthy() {
+				s.Expect(s.out.String()).To(ContainSubstring("after a change of its IP address"))
+			}
+		})
+	}
+}
+
+func TestInstancesOfAGroupThatMayNotWorkAreNotDeleted(t *testing.T) {
+	const kept = "{name: a, instances: [{ip: 127.9.0.1, port: 9}, {ip: 127.9.0.2, port: 9}]}"
+
+	for _, hidden := range []refserver.Option{
+		withoutRaft("2.5"), rewriting("2.5", "naming_persistent_service_v2", "other"), answering("/core/cluster/", http.StatusNotFound, ""),
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			s := newSite(t)
+			old := s.start("old", "2.5", "services: ["+kept+", {name: b, instances: [{ip: 127.9.0.3, port: 9}]}]")
+			s.start("new", "2.5", "{}")
+			s.Expect(s.copyAll()).To(BeZero(), s.out.String)
+
+			old.Close()
+			s.start("old", "2.5", "services: ["+kept+"]", hidden, refserver.WithPort(8848))
+			s.command.HealthyInstances = restore.Delete
+			s.command.IsSameSource = true
+
+			s.Expect(s.copyAll()).To(Equal(reports.ExitInconclusive), s.out.String)
+			s.Expect(s.itemsOf(s.nodes["new"])).To(HaveKey(HaveField("Member", "127.9.0.3:9")))
+			s.Expect(s.cutover().Unread).To(ContainElement(ContainSubstring("Raft group")))
+		})
+	}
+}
+
+func TestAServerForConfigurationsNeedsNoGroupsOfNaming(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newSite(t)
+		state := answering("/server/state", http.StatusOK, `{"version":"2.5.1","startup_mode":"standalone","function_mode":"config"}`)
+		s.start("old", "2.5", configs("a"), withoutRaft("2.5"), state)
+
+		_, code := s.save("old")
+
+		s.Expect(code).To(BeZero(), s.out.String)
+		s.Expect(members.StoppedGroups(t.Context(), []wire.HTTPOptions{s.nodes["old"].HTTPOptions()})).To(BeEmpty())
+	})
 }

@@ -28,6 +28,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/internal/test/failing"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/cutover"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/prepare"
 	"github.com/nacos-tck/nacos-tck/refserver"
@@ -40,6 +41,17 @@ import (
 
 // withoutSecondCount matches the lists that Nacos counts nowhere else.
 var withoutSecondCount = regexp.MustCompile(`/auth/|1\.4 .*/subscribers`)
+
+func onEachFailure(t *testing.T, sampleSize int, run func(*testing.T, *failing.Proxy)) {
+	failing.OnEach(t, sampleSize, func(t *testing.T, p *failing.Proxy) {
+		if p.Failure.How != failing.EmptyList || !withoutSecondCount.MatchString(p.Failure.Request) {
+			run(t, p)
+		}
+	})
+}
+
+// unlisted has the names of the data that no API lists.
+var unlisted = []string{"tag variants", "tag variants and gray releases by rule", "betas without a released configuration", snapshot.AIRegistry}
 
 const (
 	hash = `"$2a$04$....................................................."`
@@ -84,7 +96,7 @@ func newSite(t *testing.T) *site {
 
 	s := &site{WithT: NewWithT(t), t: t, nodes: map[string]*fixtures.Target{}}
 	s.command = Command{
-		Options: capture.Options{Contents: true, Progress: func(string) {}}, CatchUp: true, Out: &s.out,
+		Options: capture.Options{Contents: true, Progress: func(string) {}}, CatchUp: true, Out: &s.out, AcceptedLosses: unlisted,
 		WithTarget: func(words ...string) string { return strings.Join(words, " ") },
 		Connect:    func(name string, use func(*fixtures.Target) error) error { return use(s.nodes[name]) },
 	}
@@ -100,17 +112,19 @@ func (s *site) parse(data string) seed.Seed {
 }
 
 func (s *site) start(name string, line behaviour.Line, data string, options ...refserver.Option) *refserver.Server {
-	options = append(options, refserver.WithLine(line), refserver.WithMemoryNetwork(&s.network), refserver.WithSeed(s.parse(data)))
-	server := refserver.RunT(s.t, append(options, refserver.WithPort(8848+10*len(s.nodes)))...)
+	defaults := []refserver.Option{
+		refserver.WithLine(line), refserver.WithMemoryNetwork(&s.network), refserver.WithSeed(s.parse(data)), refserver.WithPort(8848 + 10*len(s.nodes)),
+	}
+	server := refserver.RunT(s.t, append(defaults, options...)...)
 	s.nodes[name] = &fixtures.Target{HTTP: server.Addr(), GRPC: server.GRPCAddr(), ContextPath: "/nacos", Dial: s.network.Dial}
 	time.Sleep(time.Second) // virtual time, until the first push
 
 	return server
 }
 
-func (s *site) putBehind(p *proxy, lines [2]behaviour.Line) {
+func (s *site) putBehind(p *failing.Proxy, lines [2]behaviour.Line) {
 	for i, name := range []string{"old", "new"} {
-		s.nodes[name] = p.before(s.t, fmt.Sprint(name, " ", lines[i]), s.nodes[name])
+		s.nodes[name] = p.Before(s.t, fmt.Sprint(name, " ", lines[i]), s.nodes[name])
 	}
 }
 
@@ -122,11 +136,13 @@ func (s *site) copyAll() int {
 	return exit.Code(s.command.Restore(s.t.Context(), file, "new", true))
 }
 
-func (s *site) restore(data string) int {
+func (s *site) restore(data string) int { return exit.Code(s.restoreError(data)) }
+
+func (s *site) restoreError(data string) error {
 	file := filepath.Join(s.t.TempDir(), "seed.yaml")
 	s.Expect(os.WriteFile(file, []byte(data), 0o600)).To(Succeed())
 
-	return exit.Code(s.command.Restore(s.t.Context(), file, "new", true))
+	return s.command.Restore(s.t.Context(), file, "new", true)
 }
 
 func (s *site) itemsOf(node *fixtures.Target) snapshot.Items {
@@ -166,13 +182,13 @@ func configKey(dataID string) snapshot.Key { return snapshot.KeyOf(seed.Config{D
 func TestNoFailureMakesACatchUpLoseAnItem(t *testing.T) {
 	for _, lines := range moves {
 		var before snapshot.Items
-		onEachFailure(t, 3, func(t *testing.T, p *proxy) {
+		onEachFailure(t, 3, func(t *testing.T, p *failing.Proxy) {
 			s := newSite(t)
 			old := s.start("old", lines[0], allKinds)
 			s.start("new", lines[1], allKinds)
 			unobserved := maps.Clone(s.nodes)
 			s.Expect(s.copyAll()).To(BeZero(), s.out.String)
-			if p.isHealthy() {
+			if p.IsHealthy() {
 				before = s.itemsOf(unobserved["new"])
 			}
 
@@ -197,7 +213,7 @@ func TestNoFailureMakesACatchUpLoseAnItem(t *testing.T) {
 				s.Expect(content).To(Equal(snapshot.Hash("changed")), s.out.String)
 				s.Expect(after).NotTo(HaveKey(configKey("c")), s.out.String)
 			}
-			if p.isHealthy() {
+			if p.IsHealthy() {
 				s.Expect(code).To(BeZero(), s.out.String)
 				s.nodes = unobserved
 				s.Expect(s.cutover().Answer).To(Equal(cutover.Yes), s.out.String)
@@ -215,7 +231,7 @@ func TestNoFailureHidesAReasonAgainstTheCutover(t *testing.T) {
 
 	for _, lines := range moves {
 		var whole cutover.Result
-		onEachFailure(t, 3, func(t *testing.T, p *proxy) {
+		onEachFailure(t, 3, func(t *testing.T, p *failing.Proxy) {
 			s := newSite(t)
 			s.start("old", lines[0], allKinds)
 			s.start("new", lines[1], other)
@@ -226,10 +242,11 @@ func TestNoFailureHidesAReasonAgainstTheCutover(t *testing.T) {
 				s.addListener()
 			}
 			s.putBehind(p, lines)
+			s.command.AcceptedLosses = append(s.command.AcceptedLosses, "record of copies")
 
 			r := s.cutover()
 
-			if p.isHealthy() {
+			if p.IsHealthy() {
 				whole = r
 				s.Expect(r.Unread).To(BeEmpty())
 				s.Expect(r.Text()).To(And(ContainSubstring("subscribes to db"), ContainSubstring("listens to c")))
@@ -272,7 +289,7 @@ func TestTheAnswerOfUnusualServers(t *testing.T) {
 		{answering("GET /nacos/v1/cs/configs/listener", http.StatusOK, `{"lisentersGroupkeyStatus":{}}`), true, cutover.No},
 		{answering("/communication/", http.StatusForbidden, ""), false, cutover.Yes},
 		{answering("/service/names", http.StatusNotImplemented, ""), false, cutover.Yes},
-		{answering("/core/cluster/", http.StatusForbidden, ""), false, cutover.Yes},
+		{answering("/core/cluster/", http.StatusForbidden, ""), false, cutover.Unknown},
 		{answering("/auth/", http.StatusNotFound, "closed"), false, cutover.Unknown},
 		{answering("/auth/permissions", http.StatusMethodNotAllowed, ""), false, cutover.Unknown},
 		{answering("/switches", http.StatusNotFound, ""), false, cutover.Unknown},
@@ -284,6 +301,7 @@ func TestTheAnswerOfUnusualServers(t *testing.T) {
 			s := newSite(t)
 			s.start("old", "2.5", "configs: [{dataId: c, content: x}]", c.option)
 			s.start("new", "2.5", "configs: [{dataId: c, content: x}]")
+			s.command.AcceptedLosses = append(s.command.AcceptedLosses, "record of copies")
 			if c.hasListener {
 				s.addListener()
 			}
@@ -297,7 +315,7 @@ func TestNoFailureLetsPrepareOverlookAMember(t *testing.T) {
 	const service = `services: [{name: db, namespace: unlisted, protectThreshold: 0.3, instances: [{ip: 127.9.0.1, port: 9}]},
   {name: plain, instances: [{ip: 127.9.0.2, port: 9}]}]`
 
-	onEachFailure(t, 2, func(t *testing.T, p *proxy) {
+	onEachFailure(t, 2, func(t *testing.T, p *failing.Proxy) {
 		s := newSite(t)
 		cluster, err := inprocess.Start(t.Context(), inprocess.Options{Nodes: 3, Line: "1.4"})
 		s.Expect(err).To(Succeed())
@@ -307,7 +325,7 @@ func TestNoFailureLetsPrepareOverlookAMember(t *testing.T) {
 
 		var nodes []*fixtures.Target
 		for i, node := range cluster.Nodes() {
-			nodes = append(nodes, p.before(t, fmt.Sprint("node ", i), node))
+			nodes = append(nodes, p.Before(t, fmt.Sprint("node ", i), node))
 		}
 		run := func(named ...*fixtures.Target) (int, error) {
 			return prepare.Nodes(t.Context(), named, 0, func(string) {})
@@ -319,9 +337,9 @@ func TestNoFailureLetsPrepareOverlookAMember(t *testing.T) {
 
 		written, err := run(nodes...)
 		switch {
-		case regexp.MustCompile(`GET .*/(catalog/|service/names|namespaces)`).MatchString(p.failure.request):
+		case regexp.MustCompile(`GET .*/(catalog/|service/names|namespaces)`).MatchString(p.Failure.Request):
 			s.Expect(err).To(isRefused)
-		case err == nil || p.isHealthy():
+		case err == nil || p.IsHealthy():
 			s.Expect(written, err).To(Equal(1))
 		}
 	})
@@ -464,6 +482,7 @@ func TestAnotherImplementationMayLackTheSearch(t *testing.T) {
 			s.Expect(s.itemsOf(s.nodes["new"])).To(HaveKey(snapshot.KeyOf(seed.Config{DataID: "c", Namespace: "nowhere"})))
 
 			s.nodes["old"], s.nodes["new"] = s.nodes["new"], s.nodes["old"]
+			s.command.AcceptedLosses = append(s.command.AcceptedLosses, "record of copies")
 			s.Expect(s.cutover().Answer).To(Equal(cutover.Yes), s.out.String)
 		})
 	}

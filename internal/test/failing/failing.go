@@ -1,8 +1,6 @@
-// The race detector can crash when many timers fire in virtual time: https://go.dev/issue/78156.
-
-//go:build !race
-
-package snapshot
+// Package failing generates the servers that fail one request, or that leave out a part of its answer. It works in virtual time, so its
+// tests need the build tag !race: https://go.dev/issue/78156.
+package failing
 
 import (
 	"context"
@@ -21,8 +19,6 @@ import (
 	"testing"
 	"testing/synctest"
 
-	. "github.com/onsi/gomega"
-
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/wire/memnet"
@@ -31,36 +27,36 @@ import (
 // The ways in which a request fails.
 const (
 	serverError = "500"
-	forbidden   = "403"
-	closed      = "404"
+	Forbidden   = "403"
+	Closed      = "404"
 	timeout     = "timeout"
-	garbage     = "empty object"
+	EmptyObject = "empty object"
 	shortList   = "short list"
-	// emptyList also has the total 0.
-	emptyList = "empty list"
+	// EmptyList also has the total 0.
+	EmptyList = "empty list"
 	// without is followed by the path of the property that the answer leaves out.
 	without = "without "
 )
 
-// failure is one request that fails each time, on all its pages. The zero value is no failure.
-type failure struct{ request, how string }
+// Failure is one request that fails each time, on all its pages. The zero value is no failure.
+type Failure struct{ Request, How string }
 
-// proxy stands before the nodes of one run.
-type proxy struct {
-	failure failure
+// Proxy stands before the nodes of one run.
+type Proxy struct {
+	Failure Failure
 
 	mu sync.Mutex
 	// possible has the failures of all requests that the proxy has passed on.
-	possible map[failure]bool
+	possible map[Failure]bool
 }
 
-// onEachFailure makes a run without a failure, and then a run for each way in which each request of that run can fail.
-func onEachFailure(t *testing.T, sampleSize int, run func(*testing.T, *proxy)) {
-	healthy := &proxy{possible: map[failure]bool{}}
+// OnEach makes a run without a failure, and then a run for each way in which each request of that run can fail.
+func OnEach(t *testing.T, sampleSize int, run func(*testing.T, *Proxy)) {
+	healthy := &Proxy{possible: map[Failure]bool{}}
 	synctest.Test(t, func(t *testing.T) { run(t, healthy) })
 
-	failures := slices.SortedFunc(maps.Keys(healthy.possible), func(a, b failure) int {
-		return slices.Compare([]string{a.request, a.how}, []string{b.request, b.how})
+	failures := slices.SortedFunc(maps.Keys(healthy.possible), func(a, b Failure) int {
+		return slices.Compare([]string{a.Request, a.How}, []string{b.Request, b.How})
 	})
 	if testing.Short() {
 		testenv.Sample(t).Shuffle(len(failures), func(i, j int) { failures[i], failures[j] = failures[j], failures[i] })
@@ -68,16 +64,17 @@ func onEachFailure(t *testing.T, sampleSize int, run func(*testing.T, *proxy)) {
 	}
 
 	for _, f := range failures {
-		t.Run(f.how+" "+url.PathEscape(f.request), func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) { run(t, &proxy{failure: f, possible: map[failure]bool{}}) })
+		t.Run(f.How+" "+url.PathEscape(f.Request), func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) { run(t, &Proxy{Failure: f, possible: map[Failure]bool{}}) })
 		})
 	}
 }
 
-func (p *proxy) isHealthy() bool { return p.failure == failure{} }
+// IsHealthy is true in the run without a failure.
+func (p *Proxy) IsHealthy() bool { return p.Failure == Failure{} }
 
-// before returns a node whose requests over HTTP go through the proxy.
-func (p *proxy) before(t *testing.T, name string, node *fixtures.Target) *fixtures.Target {
+// Before returns a node whose requests over HTTP go through the proxy.
+func (p *Proxy) Before(t *testing.T, name string, node *fixtures.Target) *fixtures.Target {
 	transport := &http.Transport{DialContext: func(ctx context.Context, _, address string) (net.Conn, error) { return node.Dial(ctx, address) }}
 	next := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: node.HTTP})
 	next.Transport = transport
@@ -85,10 +82,12 @@ func (p *proxy) before(t *testing.T, name string, node *fixtures.Target) *fixtur
 
 	front := &memnet.Network{}
 	listener, err := front.Listen(netip.MustParseAddrPort(node.HTTP))
-	NewWithT(t).Expect(err).To(Succeed())
-	go server.Serve(listener)
+	if err != nil {
+		t.Fatal(err)
+	}
+	go func() { _ = server.Serve(listener) }() // it ends with the test
 	t.Cleanup(func() {
-		server.Close()
+		_ = server.Close()
 		transport.CloseIdleConnections()
 	})
 
@@ -103,21 +102,21 @@ func (p *proxy) before(t *testing.T, name string, node *fixtures.Target) *fixtur
 	return &behind
 }
 
-func (p *proxy) serve(w http.ResponseWriter, r *http.Request, node string, next http.Handler) {
+func (p *Proxy) serve(w http.ResponseWriter, r *http.Request, node string, next http.Handler) {
 	query := r.URL.Query()
 	query.Del("pageNo")
 	request := fmt.Sprint(node, " ", r.Method, " ", r.URL.Path, "?", query.Encode())
 
-	switch p.failure {
-	case failure{request, serverError}:
+	switch p.Failure {
+	case Failure{request, serverError}:
 		http.Error(w, "caused: query timed out", http.StatusInternalServerError)
-	case failure{request, forbidden}:
+	case Failure{request, Forbidden}:
 		http.Error(w, "authorization failed!", http.StatusForbidden)
-	case failure{request, closed}:
+	case Failure{request, Closed}:
 		http.Error(w, "<html>404 Not Found</html>", http.StatusNotFound)
-	case failure{request, garbage}:
+	case Failure{request, EmptyObject}:
 		fmt.Fprint(w, "{}")
-	case failure{request, timeout}: // a write takes effect
+	case Failure{request, timeout}: // a write takes effect
 		next.ServeHTTP(httptest.NewRecorder(), r)
 		<-r.Context().Done()
 	default:
@@ -126,32 +125,29 @@ func (p *proxy) serve(w http.ResponseWriter, r *http.Request, node string, next 
 		maps.Copy(w.Header(), answer.Header())
 		w.Header().Del("Content-Length")
 		w.WriteHeader(answer.Code)
-		w.Write(p.pass(request, answer.Body.Bytes()))
+		_, _ = w.Write(p.pass(request, answer.Body.Bytes()))
 	}
 }
 
 // pass records how a request can fail, and returns its answer, which is shortened if that is the failure.
-func (p *proxy) pass(request string, body []byte) []byte {
+func (p *Proxy) pass(request string, body []byte) []byte {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 
-	if p.failure.request == request {
-		if path, isOmission := strings.CutPrefix(p.failure.how, without); isOmission {
+	if p.Failure.Request == request {
+		if path, isOmission := strings.CutPrefix(p.Failure.How, without); isOmission {
 			body, _ = omit(body, path)
 		} else {
-			body, _ = shorten(body, p.failure.how)
+			body, _ = shorten(body, p.Failure.How)
 		}
 	}
-	if !p.isHealthy() {
+	if !p.IsHealthy() {
 		return body
 	}
 
-	ways := []string{serverError, forbidden, closed, timeout, garbage}
+	ways := []string{serverError, Forbidden, Closed, timeout, EmptyObject}
 	if _, isList := shorten(body, shortList); isList {
-		ways = append(ways, shortList)
-		if !withoutSecondCount.MatchString(request) {
-			ways = append(ways, emptyList)
-		}
+		ways = append(ways, shortList, EmptyList)
 	}
 	_, paths := omit(body, "")
 	for _, path := range paths {
@@ -159,7 +155,7 @@ func (p *proxy) pass(request string, body []byte) []byte {
 	}
 
 	for _, how := range ways {
-		p.possible[failure{request, how}] = true
+		p.possible[Failure{request, how}] = true
 	}
 
 	return body
@@ -220,17 +216,17 @@ func shorten(body []byte, how string) (shortened []byte, isList bool) {
 		switch rows := value.(type) {
 		case []any:
 			page[name] = rows[:max(len(rows)-1, 0)]
-			if how == emptyList {
+			if how == EmptyList {
 				page[name] = rows[:0]
 			}
 		case map[string]any:
 			delete(rows, slices.Max(slices.Collect(maps.Keys(rows))))
-			if how == emptyList {
+			if how == EmptyList {
 				clear(rows)
 			}
 		}
 	}
-	if how == emptyList {
+	if how == EmptyList {
 		page[total] = 0
 	}
 	shortened, _ = json.Marshal(whole)
