@@ -114,7 +114,7 @@ func (x *examination) raftGroups() {
 
 func (x *examination) doubtfulGroups() {
 	for _, m := range x.members {
-		if doubt := members.DoubtfulGroup(m); doubt != "" && m.State != "DOWN" {
+		if doubt := members.DoubtfulGroups(m); doubt != "" && m.State != "DOWN" {
 			x.addUncertain(unanswered, "It is not known whether all Raft groups work.", doubt+".",
 				`Look for "become leader" or "onStartFollowing" of that group in alipay-jraft.log, or restart the node.`)
 		}

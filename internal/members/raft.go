@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
@@ -19,51 +20,59 @@ import (
 // persistent data of its last Raft snapshot, if it has one. So the groups that a member shows prove nothing without the groups that
 // its release must have.
 //
-// A busy server can also fail to show one group that works: if the group elects its leader before its own start has ended, the report
-// of that leader is lost until the next restart. So one missing group beside others is only a doubt.
+// A single server also fails to show groups that work. If a group elects its leader before its own start has ended, the report of that
+// leader is lost until the next restart. On a busy machine, that happens in about one start of three. It spares the group of the
+// persistent instances, which starts first, and so takes much longer to report.
 //
 // Source: the callers of addRequestProcessors in nacos 1.4.0 to 3.0.3, JRaftProtocol.init and NacosStateMachine.onLeaderStart; both
 // cases were measured on 2.5.1.
 
-// SwitchGroup has the switches, and in Nacos 1.4 all other persistent data of naming too.
-const SwitchGroup = "naming_persistent_service"
+const (
+	groupOf14     = "naming_persistent_service"
+	instanceGroup = "naming_persistent_service_v2"
+)
 
-// RequiredGroups returns the Raft groups of naming that a node of a version must show. state is the State of its cluster, and may be nil.
-func RequiredGroups(version string, state map[string]any) (groups []string) {
-	const firstWithSwitchesInRaft = "2.4.1"
+// groupsOf2 are created together, so a change of the address stops all of them.
+var groupsOf2 = []string{"naming_instance_metadata", instanceGroup, "naming_service_metadata"}
 
-	if state["function_mode"] == "config" {
+// RequiredGroups returns the Raft groups of naming that a node of a version must have. state is the State of its cluster, and may be nil.
+func RequiredGroups(version string, state map[string]any) []string {
+	switch {
+	case state["function_mode"] == "config":
 		return nil
+	case release.Compare(version, "2.0.0") >= 0:
+		return slices.Clone(groupsOf2)
+	case release.Compare(version, "1.4.0") >= 0 && StartMode(state) == ClusterMode:
+		return []string{groupOf14}
 	}
 
-	isSince := func(first string) bool { return release.Compare(version, first) >= 0 }
-	if isSince("2.0.0") {
-		groups = []string{"naming_instance_metadata", "naming_persistent_service_v2", "naming_service_metadata"}
-	}
-
-	isClusterOf14 := release.Between(version, "1.4.0", "2.0.0") && StartMode(state) == ClusterMode
-	if isClusterOf14 || isSince(firstWithSwitchesInRaft) {
-		groups = append(groups, SwitchGroup)
-	}
-
-	return groups
+	return nil
 }
 
-// MissingGroups returns the required groups that a member does not show.
-func MissingGroups(m api.Member, required []string) []string {
-	return slices.DeleteFunc(slices.Clone(required), func(name string) bool {
+// MissingGroups returns the RequiredGroups that a member does not show, apart from one whose report a single server may have lost.
+func MissingGroups(m api.Member, version string, state map[string]any) []string {
+	missing := slices.DeleteFunc(RequiredGroups(version, state), func(name string) bool {
 		_, isShown := m.RaftGroups[name]
 		return isShown
 	})
+
+	if StartMode(state) == StandaloneMode && len(missing) == 1 && missing[0] != instanceGroup {
+		return nil
+	}
+
+	return missing
 }
 
-// DoubtfulGroup describes the one group that a member does not show beside its others. It is empty if there is no such group.
-func DoubtfulGroup(m api.Member) string {
-	if len(m.MissingGroups) != 1 || len(m.RaftGroups) == 0 {
+// DoubtfulGroups describes the groups that a member does not show beside other required groups, so that a lost report can explain
+// them. It is empty if the member shows all required groups, or none.
+func DoubtfulGroups(m api.Member) string {
+	showsNone := len(m.MissingGroups) == len(groupsOf2) || slices.Contains(m.MissingGroups, groupOf14)
+	if len(m.MissingGroups) == 0 || showsNone {
 		return ""
 	}
 
-	return m.Address + " does not show whether the Raft group " + m.MissingGroups[0] + " has a leader; if it works, a restart shows that"
+	return m.Address + " does not show whether Raft has a leader for " + strings.Join(m.MissingGroups, " and ") +
+		"; if it has one, a restart shows that"
 }
 
 // addMissingGroups completes the member list of a node. It asks for the state only if a member may lack a group.
@@ -77,8 +86,8 @@ func addMissingGroups(ctx context.Context, node wire.HTTPOptions, listed []api.M
 			version, _ = state()["version"].(string)
 		}
 
-		if len(MissingGroups(m, RequiredGroups(version, ofAnyCluster))) > 0 {
-			listed[i].MissingGroups = MissingGroups(m, RequiredGroups(version, state()))
+		if len(MissingGroups(m, version, ofAnyCluster)) > 0 {
+			listed[i].MissingGroups = MissingGroups(m, version, state())
 		}
 	}
 }
@@ -100,7 +109,7 @@ func StoppedGroupsIn(listed []api.Member) map[string]string {
 		if cmp.Or(m.State, "UP") != "UP" { // what it last reported is out of date
 			continue
 		}
-		if DoubtfulGroup(m) == "" {
+		if DoubtfulGroups(m) == "" {
 			for _, name := range m.MissingGroups {
 				stopped[name] = cmp.Or(stopped[name], "has had no leader since the start of "+m.Address+", as after a change of its IP address")
 			}

@@ -141,6 +141,22 @@ func TestInstancesOfAGroupThatMayNotWorkAreNotDeleted(t *testing.T) {
 	}
 }
 
+func TestASingleServerMayLoseTheReportOfOneGroup(t *testing.T) {
+	for lost, code := range map[string]int{
+		`naming_persistent_service"`: 0, "naming_instance_metadata": 0, "naming_service_metadata": 0,
+		"naming_persistent_service_v2": 2, "naming_(service|instance)_metadata": 2,
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			s := newSite(t)
+			s.start("old", "2.5", configs("a"), rewriting("2.5", lost, "other_${0}"))
+
+			_, found := s.save("old")
+
+			s.Expect(found).To(Equal(code), lost)
+		})
+	}
+}
+
 func TestAServerForConfigurationsNeedsNoGroupsOfNaming(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := newSite(t)
