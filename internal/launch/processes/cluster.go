@@ -135,7 +135,7 @@ func (c *processes) probe() {
 		c.noNetwork = errors.New("faults of the network need {host} in the command of --process, where the address of the node belongs")
 	} else if c.network, err = newNetwork(c.dir.Path); err != nil {
 		c.noNetwork = fmt.Errorf("faults of the network need Linux, and root or user namespaces (%w)", err)
-		c.options.Say("the nodes run on 127.0.0.1: %v", c.noNetwork)
+		c.options.Say("the nodes use the network of this machine, where other machines can reach the Raft and gRPC ports of Nacos: %v", c.noNetwork)
 	}
 }
 

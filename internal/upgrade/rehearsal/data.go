@@ -22,7 +22,7 @@ import (
 //go:embed sample.yaml
 var sample []byte
 
-// Data is what the old servers of a rehearsal get.
+// Data is the data of a rehearsal. The plan reads its values, and the old servers get stand-ins for them.
 type Data struct {
 	snapshot snapshot.Snapshot
 	isSample bool
@@ -43,6 +43,7 @@ func ReadData(file string) (Data, error) {
 	d.omitEphemeral()
 	d.replaceAddresses()
 	d.replaceHashes()
+	d.Notes = append(d.Notes, "The servers get your names, and random stand-ins for contents and all other values.")
 	return d, err
 }
 
@@ -86,6 +87,7 @@ func (d *Data) replaceAddresses() {
 	d.note(len(replacements), "Addresses of instances were replaced by loopback addresses (%d), so that no health check reaches them.")
 }
 
+// replaceHashes takes the hashes for contents and data keys, so that their stand-ins differ where the originals do.
 func (d *Data) replaceHashes() {
 	count := 0
 	for i := range d.snapshot.Configs {
@@ -103,7 +105,7 @@ func (d *Data) replaceHashes() {
 			c.EncryptedDataKey = ""
 		}
 	}
-	d.note(count, "Configurations have their hashes as contents (%d), because the snapshot was taken without --contents.")
+	d.note(count, "Configurations have contents of another size (%d), because the snapshot was taken without --contents.")
 }
 
 // unwritten is what the old servers of a rehearsal lack.
@@ -132,7 +134,7 @@ func (d *Data) prepare(ctx context.Context, c cluster.Cluster, wait time.Duratio
 
 // write goes on after an item that cannot be written, because the rehearsal still says much about the others.
 func (d *Data) write(ctx context.Context, c cluster.Cluster, notify func(string)) (left unwritten, err error) {
-	restoration, err := restore.NewPlan(ctx, d.snapshot, c.Nodes(), restore.Options{Progress: notify, IsSimulated: d.isSimulated})
+	restoration, err := restore.NewPlan(ctx, withStandIns(d.snapshot), c.Nodes(), restore.Options{Progress: notify, IsSimulated: d.isSimulated})
 	if err != nil {
 		return left, err
 	}
