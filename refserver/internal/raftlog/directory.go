@@ -80,6 +80,9 @@ func OpenDirectory(dir, model string, log *slog.Logger) (*Disk, error) {
 	}
 	logger := hclog.FromStandardLogger(slog.NewLogLogger(log.Handler(), slog.LevelDebug), &hclog.LoggerOptions{Level: hclog.Info})
 	snapshots, err := raft.NewFileSnapshotStoreWithLogger(dir, 1, logger)
+	if err == nil { // Raft would let everybody read these files, which have all data
+		err = os.Chmod(filepath.Join(dir, snapshotFolder), 0o700)
+	}
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open the snapshots: %w", err), db.Close())
 	}

@@ -4,6 +4,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -36,5 +37,29 @@ func TestUnusableDirectories(t *testing.T) {
 	expect(used, "1.x", `has the model "2.x", expected "1.x"`)
 	if !raftlog.IsMember(used) || raftlog.IsMember(t.TempDir()) || raftlog.IsMember("") {
 		t.Error("expected only the first directory to belong to a member")
+	}
+}
+
+func TestOnlyTheOwnerReadsTheFilesOfAMember(t *testing.T) {
+	t.Parallel()
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows has no such permissions")
+	}
+	dir := t.TempDir()
+	if err := os.Mkdir(filepath.Join(dir, "snapshots"), 0o755); err != nil { // as an earlier release has left it
+		t.Fatal(err)
+	}
+
+	disk, err := raftlog.OpenDirectory(dir, "2.x", slog.New(slog.DiscardHandler))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer disk.Close()
+
+	entries, _ := os.ReadDir(dir)
+	for _, entry := range entries {
+		if info, err := entry.Info(); err != nil || info.Mode()&0o077 != 0 {
+			t.Errorf("expected only the owner to have access to %s, found %v, %v", entry.Name(), info, err)
+		}
 	}
 }

@@ -26,7 +26,7 @@ func (o *Options) announceAndWait(ctx context.Context, all []*fixtures.Target, l
 		defer os.Remove(o.ReadyFile)
 	}
 	if o.isOpen() {
-		fmt.Fprintf(o.Stderr, "Warning: anyone who can reach %s can change this server; --auth on requires a login.\n", o.Host)
+		fmt.Fprintf(o.Stderr, "Warning: anyone who can reach %s can read and change the data of this server; --auth on requires a login.\n", o.Host)
 	}
 	greeting := o.greeting(all[0], line)
 	if len(all) > 1 {

@@ -12,11 +12,15 @@ import (
 type Auth struct {
 	Mode, Secret, Identity, Admin string
 	Cache, Hardened               bool
+	// ModeGiven is false if Mode is only the default, which does not hold for the copy of a protected server.
+	ModeGiven bool
 
 	// The other fields come from the variables of the image. switches, unless nil, replace the switches of Mode.
 	isOfImage bool
 	switches  *switches
 	tokenLife time.Duration
+	// withoutVariables has the flags alone. It is nil outside the image.
+	withoutVariables *Auth
 }
 
 // switches say which APIs need a login.

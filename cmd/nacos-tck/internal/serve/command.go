@@ -24,7 +24,9 @@ func New() *cobra.Command {
 Ports: HTTP on --port, gRPC on --port + 1000 for clients and + 1001 for other servers, as in Nacos.
 
 Without --data, the state is lost when the server ends. With it, the directory keeps what real servers keep,
-also after kill -9. Items of --snapshot replace items of --data; other items stay.`,
+also after kill -9. Items of --snapshot replace items of --data; other items stay.
+
+The snapshot of a server with a login is served only with a login, unless you add --auth off.`,
 		Example: `  nacos-tck serve
   nacos-tck serve --port 0 --ready-file ready       # use free ports; the file names them
   nacos-tck serve --snapshot data.yaml              # start with configurations, services and users
@@ -32,6 +34,7 @@ also after kill -9. Items of --snapshot replace items of --data; other items sta
 		Args: help.NoArguments("set the port with --port, and the state with --data or --snapshot"),
 		RunE: func(c *cobra.Command, _ []string) error {
 			o.ConsoleGiven = c.Flags().Changed("console-port")
+			o.Auth.ModeGiven = c.Flags().Changed("auth")
 			o.Stdout = c.OutOrStdout()
 			o.Stderr = c.ErrOrStderr()
 			if err := o.readImageVariables(os.Environ(), c.Flags().Changed); err != nil {

@@ -115,6 +115,8 @@ func (i *image) readAddresses() {
 
 // readAuthentication also knows the names under which Spring finds the properties. These win, as in the official image.
 func (i *image) readAuthentication() {
+	i.Auth.withoutVariables = new(i.Auth)
+
 	secret := i.env.text("NACOS_CORE_AUTH_PLUGIN_NACOS_TOKEN_SECRET_KEY", "NACOS_AUTH_TOKEN")
 	key := i.env.text("NACOS_CORE_AUTH_SERVER_IDENTITY_KEY", "NACOS_AUTH_IDENTITY_KEY")
 	value := i.env.text("NACOS_CORE_AUTH_SERVER_IDENTITY_VALUE", "NACOS_AUTH_IDENTITY_VALUE")

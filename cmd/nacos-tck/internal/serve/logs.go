@@ -32,7 +32,8 @@ func (o *Logs) options(stdout, stderr io.Writer) (options []refserver.Option, cl
 	case "-":
 		out = stdout
 	default:
-		file, err := os.OpenFile(o.Access, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o644)
+		// The queries of requests have tokens, passwords and metadata.
+		file, err := os.OpenFile(o.Access, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
 		if err != nil {
 			return nil, nil, exit.Usage("--access-log: expected a file that can be appended to: %w: choose another, or - for standard output", err)
 		}

@@ -84,8 +84,9 @@ func (o *Options) serverOptions() (embedded.Options, error) {
 	if err := o.check(); err != nil {
 		return e, err
 	}
+	// The state comes before the authentication, which a copy turns on.
 	for _, options := range []func() ([]refserver.Option, error){
-		o.tlsOptions, o.Auth.options, o.propertyOptions, o.stateOptions, o.memberOptions,
+		o.tlsOptions, o.stateOptions, o.Auth.options, o.propertyOptions, o.memberOptions,
 	} {
 		more, err := options()
 		if err != nil {

@@ -20,6 +20,10 @@ func (o *Options) suggestions(t *fixtures.Target, line behaviour.Behaviour) stri
 			"add --auth-identity serverIdentity:security.\n")
 		return b.String()
 	}
+	if o.State.origin != nil && o.Auth.Mode == "on" {
+		return "The users of a snapshot with --contents keep their passwords, and --auth-admin name:password adds an administrator.\n" +
+			"With --auth off, everybody who reaches the server can read the copy.\n"
+	}
 	b.WriteString("Try:\n")
 	credentials := ""
 	flags := o.curlFlags()
