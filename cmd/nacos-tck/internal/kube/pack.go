@@ -7,8 +7,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"os/exec"
+	"path"
 	"strings"
 	"syscall"
 
@@ -30,7 +32,7 @@ func newPack() *cobra.Command {
 		Long: `Run a command of nacos-tck, and then print the files in a directory as lines of text. This is for a Job of your own: the image
 has no tar, which kubectl cp needs. "nacos-tck kube unpack" gets the files out of the log. The exit code is that of the command.
 
-Whoever can read the log can read the files, so do not pack a snapshot with --contents.`,
+Others can read a log, so files that only their owner can read, such as snapshots, are left out.`,
 		Example: "  nacos-tck kube pack results -- conformance --target nacos-0.nacos-hs --out results",
 		Args: func(c *cobra.Command, args []string) error {
 			if c.ArgsLenAtDash() != 1 || len(args) < 2 {
@@ -46,8 +48,8 @@ Whoever can read the log can read the files, so do not pack a snapshot with --co
 			if err != nil {
 				return exit.Defect(err)
 			}
-			if err := pack(c.OutOrStdout(), args[0]); err != nil {
-				return exit.Defect(err)
+			if err := pack(c, args[0]); err != nil {
+				return err
 			}
 			return exit.With(code, nil)
 		},
@@ -70,8 +72,57 @@ func runAgain(c *cobra.Command, args []string) (code int, err error) {
 	return command.ProcessState.ExitCode(), nil
 }
 
-func pack(out io.Writer, dir string) error {
-	return agent.SendFiles(dir, func(chunk agent.Chunk) { fmt.Fprintln(out, chunkPrefix+base64.StdEncoding.EncodeToString(chunk)) })
+// pack fails if all files are private, so that a Job does not succeed although its only result ends with the pod.
+func pack(c *cobra.Command, dir string) error {
+	files := &publicFiles{FS: os.DirFS(dir)}
+	err := agent.SendFiles(files, func(chunk agent.Chunk) {
+		fmt.Fprintln(c.OutOrStdout(), chunkPrefix+base64.StdEncoding.EncodeToString(chunk))
+	})
+	if err != nil || len(files.private) == 0 {
+		return exit.Defect(err)
+	}
+
+	names := plaintext.Line(strings.Join(files.private, ", "))
+	if files.count == 0 {
+		return exit.Usage("expected files that others may read, as they can read a log; found only private files: %s. "+
+			"Write them to a volume, or run the command on your machine with --kube", names)
+	}
+	fmt.Fprintf(c.ErrOrStderr(), "Left out, because only their owner may read them: %s\n", names)
+	return nil
+}
+
+// publicFiles lists only the folders and regular files that others than their owner can read.
+type publicFiles struct {
+	fs.FS
+	// count is the number of files that were listed, and private has the paths that were hidden.
+	count   int
+	private []string
+}
+
+// ReadDir implements fs.ReadDirFS.
+func (p *publicFiles) ReadDir(dir string) (public []fs.DirEntry, err error) {
+	const readByOthers = 0o044
+
+	entries, err := fs.ReadDir(p.FS, dir)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, entry := range entries {
+		info, err := entry.Info()
+		switch {
+		case err != nil:
+			return nil, err
+		case info.Mode()&readByOthers == 0:
+			p.private = append(p.private, path.Join(dir, entry.Name()))
+		case info.Mode().IsRegular():
+			p.count++
+			public = append(public, entry)
+		case info.IsDir():
+			public = append(public, entry)
+		}
+	}
+	return public, nil
 }
 
 func newUnpack() *cobra.Command {

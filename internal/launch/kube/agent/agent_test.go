@@ -85,7 +85,7 @@ func TestFilesArriveWholeOrNotAtAll(t *testing.T) {
 		from, to := t.TempDir(), t.TempDir()
 		g.Expect(writeFiles(from, map[string][]byte{"a/b": content})).To(Succeed())
 		var chunks []byte
-		g.Expect(SendFiles(from, func(c Chunk) {
+		g.Expect(SendFiles(os.DirFS(from), func(c Chunk) {
 			g.Expect(len(c)).To(BeNumerically("<=", chunkSize))
 			chunks = append(chunks, c...)
 		})).To(Succeed())

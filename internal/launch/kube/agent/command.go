@@ -53,7 +53,7 @@ func (s Server) run(ctx context.Context, c Command, input <-chan string, send fu
 	if err := command.Wait(); command.ProcessState == nil || !command.ProcessState.Exited() { // a signal, as for lack of memory
 		return 0, err
 	}
-	return command.ProcessState.ExitCode(), SendFiles(filepath.Join(dir, OutputDir), func(c Chunk) { send(Event{Chunk: &c}) })
+	return command.ProcessState.ExitCode(), SendFiles(os.DirFS(filepath.Join(dir, OutputDir)), func(c Chunk) { send(Event{Chunk: &c}) })
 }
 
 func writeFiles(dir string, files map[string][]byte) error {

@@ -18,12 +18,12 @@ type Chunk []byte
 // chunkSize keeps a line below 16 KiB, at which container runtimes divide the lines of a log.
 const chunkSize = 9000
 
-// SendFiles passes the files below a directory on in chunks.
-func SendFiles(dir string, send func(Chunk)) error {
+// SendFiles passes files on in chunks.
+func SendFiles(files fs.FS, send func(Chunk)) error {
 	chunks := bufio.NewWriterSize(chunkWriter(send), chunkSize)
 	compressed := gzip.NewWriter(chunks)
 	archive := tar.NewWriter(compressed)
-	if err := archive.AddFS(os.DirFS(dir)); err != nil {
+	if err := archive.AddFS(files); err != nil {
 		return err
 	}
 	return errors.Join(archive.Close(), compressed.Close(), chunks.Flush())
