@@ -148,6 +148,22 @@ volumes:
 	c.stops("NODE=ab; define_node new", "Expected the image new for ab in your Compose file, found old")
 }
 
+func TestTheValueOfASecretNeverGetsIntoAStatefulSet(t *testing.T) {
+	c := newContainers(t, runbook.StatefulSet)
+	c.setup += `stop_rollouts() { :; }; kube() { echo "$*" >>changes; }; in_node() { printf %s "$RUNNING"; }
+template_field() { case $1 in *"$SOURCE") echo "${RUNNING:-name}" ;; esac; }; RUNNING=-Ddb.password=hunter2` + "\n"
+
+	for _, source := range []string{"secretKeyRef", "secretRef"} {
+		c.stops("SOURCE="+source+"; define_node new -Da=1", "ADDED_OPTIONS='-Da=1'")
+		c.passes("SOURCE=" + source + " ADDED_OPTIONS=-Da=1; define_node new -Da=1")
+		c.passes("SOURCE=" + source + "; define_node new")
+	}
+	c.Expect(filepath.Join(c.dir, "changes")).NotTo(BeAnExistingFile())
+
+	c.Expect(c.passes("SOURCE=.value RUNNING=-Db=2; define_node new -Da=1; cat changes")).To(HaveSuffix("JAVA_OPT=-Db=2 -Da=1\n"))
+	c.Expect(c.passes("SOURCE=secretRef RUNNING=; define_node new -Da=1; cat changes")).To(HaveSuffix("JAVA_OPT=-Da=1\n"))
+}
+
 func TestTheProbesOfAStatefulSetMustPassInTheTrial(t *testing.T) {
 	c := newContainers(t, runbook.StatefulSet)
 	c.setup += `in_trial() { grep -q 'url = served'; }; template_field() { echo '{"httpGet":{}}'; }; settings='#probe a served :1/a'` + "\n"

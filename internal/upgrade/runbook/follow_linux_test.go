@@ -62,6 +62,28 @@ func TestAClusterGoesForwardAndBothWaysBack(t *testing.T) {
 	c.Expect(c.read(replaced[0])).To(ContainSubstring("a later row"))
 }
 
+func TestTheNewFolderIsAsClosedAsTheOldFolder(t *testing.T) {
+	c := newCluster(t, "dash", singleServer, "2.4.3", "2.5.1")
+	mode := func(name string) os.FileMode {
+		info, err := os.Stat(c.file(0, "2.5.1", name))
+		c.Expect(err).To(Succeed())
+		return info.Mode().Perm()
+	}
+	c.enter(0, `mkdir -p "$OLD/logs" "$NEW/logs" && chmod -R a+rX `+c.dir+` && close_new`)
+	if mode("")&0o001 == 0 {
+		t.Skip("others cannot enter the temporary folder")
+	}
+
+	c.enter(0, `chmod 750 "$OLD/conf" && chmod 700 "$OLD/logs" && prepare_node_1`)
+	c.Expect([]os.FileMode{mode(""), mode("conf"), mode("logs")}).To(Equal([]os.FileMode{0o755, 0o750, 0o700}))
+
+	c.enter(0, `mkdir -p -m 700 "$OLD/closed" && mkdir "$OLD/closed/data" && ln -s closed/data "$OLD/link" && copy_verified "$OLD/link" "$NEW/copy"`)
+	c.Expect(mode("copy")).To(BeEquivalentTo(0o700))
+
+	c.enter(0, `chmod 700 "$OLD/.." && close_new`)
+	c.Expect(mode("")).To(BeEquivalentTo(0o700))
+}
+
 func TestAClusterTakesTwoStepsAndOneBack(t *testing.T) {
 	testenv.Long(t)
 	c := newCluster(t, "bash", clusterOfOne, "1.4.8", "2.0.4", "2.5.1")

@@ -17,6 +17,7 @@ func (h hop) prepareNode(s *step) string {
 
 	carryOver := s.define(h.function("carry_over"),
 		"is_unused",
+		"close_new",
 		"draft_properties",
 		rename,
 		when(h.leaves1x() && upgrade.NeedsFrom1xProperty(h.To), "set_property "+upgrade.From1xProperty+" true"),

@@ -55,6 +55,29 @@ adopt_user() (
   chown -R "$user" "${NEW:?}/." || fail "Cannot give $NEW to the user $user. Work as root."
 )
 
+# close_like FROM TO closes a folder to the users who cannot enter another folder, or a folder on the way to it. Nacos lets everybody
+# read its files, so a closed folder is often all that protects the passwords in them.
+close_like() (
+  [ -d "$1" ] || exit 0
+  folder=$(readlink -f "$1")
+  mkdir -p "$2" && group=$(stat -L -c %g "$2") || fail "Cannot make $2."
+  while [ -n "$folder" ]; do
+    case $(stat -c '%A %g' "$folder") in
+      *[xt]\ *) ;;
+      ??????[xs]???\ "$group") chmod o= "$2" ;;
+      *) chmod go= "$2" ;;
+    esac || fail "Cannot close $2 to other users, as $folder is. Work as its owner, or as root."
+    folder=${folder%/*}
+  done
+)
+
+# Closes NEW, its settings and its logs like those of OLD. The logs quote configurations.
+close_new() (
+  for folder in . conf logs; do
+    close_like "${OLD:?}/$folder" "${NEW:?}/$folder" || exit
+  done
+)
+
 # Demands that no node has run in NEW. The Raft logs of two attempts must not mix.
 is_unused() (
   [ ! -e "$NEW/data" ] && [ ! -L "$NEW/data" ] && [ -z "$(node_processes "$NEW")" ] ||
@@ -73,7 +96,7 @@ has_room() (
 # the original. Then it removes the paths of some patterns from the copy.
 copy_verified() (
   rm -rf "${2:?}"
-  if cp -RLp "$1" "$2" && diff -r "$1" "$2"; then
+  if cp -RLp "$1" "$2" && close_like "$1" "$2" && diff -r "$1" "$2"; then
     [ -z "${3-}" ] || (cd "$2" >/dev/null && rm -rf -- $3)
   else
     rm -rf "$2"

@@ -51,6 +51,15 @@ without_empty_values() (
   LC_ALL=C sed -E '/^[[:space:]]*(server\.tomcat\.basedir|nacos\.(core|plugin)\.auth\.[^=]*)[[:space:]]*=[[:space:]]*$/d' "$@"
 )
 
+# copy_permissions FROM TO gives a file the group and the permissions of another file. No other group gets the rights of that group.
+copy_permissions() (
+  if chgrp --reference="$1" "$2" 2>/dev/null; then
+    chmod --reference="$1" "$2"
+  else
+    chmod --reference="$1" "$2" && chmod g=o "$2"
+  fi
+)
+
 # Writes the shipped properties and then the draft to application.properties. The file gets the permissions of the old one.
 install_properties() (
   conf=${NEW:?}/conf/application.properties
@@ -58,7 +67,7 @@ install_properties() (
   umask 077
   { [ -e "$conf.shipped" ] || { cp -p "$conf" "$conf.part" && mv -f "$conf.part" "$conf.shipped"; }; } &&
     without_empty_values "$conf.shipped" "$NEW/conf/draft" >"$conf.part" &&
-    chmod --reference="$OLD/conf/application.properties" "$conf.part" &&
+    copy_permissions "$OLD/conf/application.properties" "$conf.part" &&
     mv -f "$conf.part" "$conf" && rm -f "$NEW/conf/draft" || fail "Cannot write to $NEW/conf. Make room, and paste the block again."
 )
 
@@ -75,7 +84,7 @@ copy_profiles() (
     case $file in
       *.properties) draft_properties "$file" && "${1:-true}" && without_empty_values "$NEW/conf/draft" && rm -f "$NEW/conf/draft" ;;
       *) cat "$file" ;;
-    esac >"$copy.part" && chmod --reference="$file" "$copy.part" && mv -f "$copy.part" "$copy" || fail "Cannot write to $NEW/conf."
+    esac >"$copy.part" && copy_permissions "$file" "$copy.part" && mv -f "$copy.part" "$copy" || fail "Cannot write to $NEW/conf."
   done
 )
 

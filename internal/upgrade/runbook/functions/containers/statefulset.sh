@@ -149,7 +149,14 @@ stop_rollouts() (
   patch_set '{"spec": {"updateStrategy": {"type": "OnDelete", "rollingUpdate": null}}}'
 )
 
-# define_node IMAGE [JAVA OPTIONS] adds the options to the template. The image follows when the node stops.
+# Passes if the value of JAVA_OPT can come from a Secret.
+has_secret_options() (
+  [ -z "$(template_field '.env[?(@.name=="JAVA_OPT")].value')" ] &&
+    [ -n "$(template_field '.env[?(@.name=="JAVA_OPT")].valueFrom.secretKeyRef')$(template_field '.envFrom[*].secretRef')" ]
+)
+
+# define_node IMAGE [JAVA OPTIONS] adds the options to the template, but never the value of a Secret, because more users can read a
+# StatefulSet. The image follows when the node stops.
 define_node() (
   stop_rollouts || exit
   before=$(variable JAVA_OPT)
@@ -161,7 +168,12 @@ define_node() (
     esac
   done
 
-  [ "$options" = "$before" ] || kube set env "statefulset/${NODES#*/}" -c "$CONTAINER" "JAVA_OPT=$options" >/dev/null ||
+  [ "$options" != "$before" ] && [ "${ADDED_OPTIONS-}" != "${2-}" ] || exit 0
+  if [ -n "$before" ] && has_secret_options; then
+    fail "JAVA_OPT can come from a Secret, which the runbook does not copy. Add the options to that variable yourself, enter" \
+      "ADDED_OPTIONS='$2', and paste the block again."
+  fi
+  kube set env "statefulset/${NODES#*/}" -c "$CONTAINER" "JAVA_OPT=$options" >/dev/null ||
     fail "Cannot set JAVA_OPT. Remove the cause above, and paste the block again."
 )
 
