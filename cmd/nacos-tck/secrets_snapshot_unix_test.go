@@ -163,7 +163,6 @@ func (m *markedSnapshot) inRehearsal() {
 }
 
 func (m *markedSnapshot) inPlan() {
-	m.data.Switches = nil // the plan shows their values, which the user must set again
 	r := run(m.t, "upgrade", "check", "--snapshot", m.file(), "--from", "1.4.8", "--to", "3.2.2", "--verbose", "--runbook", m.out)
 
 	m.Expect(m.output(reports.RunbookFile)).To(BeAnExistingFile(), r.stderr)

@@ -128,6 +128,10 @@ func changedSwitches(u transition, _ []string) (truth, string) {
 	}
 	var changed []string
 	for _, s := range u.Data.Switches {
+		if snapshot.DefaultOfSwitch(snapshot.SwitchKey(s)) == "" { // its value is free text, such as a URL with a token
+			changed = append(changed, s.Entry)
+			continue
+		}
 		changed = append(changed, s.Entry+"="+s.Value)
 	}
 	if len(changed) == 0 && !u.Data.IsComplete() {
