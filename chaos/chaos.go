@@ -19,6 +19,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/session/ways"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -38,6 +39,8 @@ type Options struct {
 	Upgrade func(ctx context.Context, answers func(node int) bool) error
 	// PersistentWrites lets clients write persistent instances during an upgrade from 1.x, which can stop Raft on all nodes.
 	PersistentWrites bool
+	// Disposable lets the clients publish configurations on a running cluster whose other configurations a restart could then hide.
+	Disposable bool
 	// To is the version that all nodes must have after Upgrade. Without it, any other version than before will do.
 	To string
 	// Path describes the steps of an upgrade by the cluster; see Rehearsal.
@@ -50,6 +53,9 @@ type Options struct {
 	NoRepair bool
 	// Snapshot names the file with the data from before a watched upgrade, for the advice in its report. It can be empty.
 	Snapshot string
+	// SnapshotDir, unless it is empty, gets a private file with the data from before a watched upgrade, including its secrets. That
+	// file replaces Snapshot. If it cannot be written, the upgrade does not begin.
+	SnapshotDir string
 	// Conformance, if not nil, runs the conformance suites with a selection. An upgrade that writes then compares their results before
 	// and after it.
 	Conformance func(context.Context, fixtures.Source, engine.Options) (*reports.Log, error)
@@ -84,11 +90,13 @@ type Options struct {
 
 	// The other fields are set by Run. cleanups gets the clean-ups of the conformance runs.
 	hidesLeader bool
-	ways        api.Ways
-	clusters    *pool
-	defects     []releaseDefects
-	gate        *gate
-	cleanups    *[]*reports.Cleanup
+	// configRisk is why the run changes no configurations, or nil.
+	configRisk *harm.Risk
+	ways       api.Ways
+	clusters   *pool
+	defects    []releaseDefects
+	gate       *gate
+	cleanups   *[]*reports.Cleanup
 }
 
 const (
@@ -144,6 +152,7 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 	if o.StartNew == nil && o.Cluster != nil && o.size() > 1 {
 		o.hidesLeader = !workload.ShowsLeader(ctx, o.Cluster.Nodes())
 	}
+	o.configRisk = o.riskOfConfigs(ctx)
 	o.clusters = newPool(o)
 	defer o.clusters.close()
 	o.serializeCallbacks()
@@ -154,7 +163,7 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 	o.announce(plan.Record())
 	excuses, statements := o.excuses(plan.Record())
 	*o.gate = gate{checks: plan.Record().Checks, expectations: slices.Concat(o.Expectations, excuses, o.newReadBack(plan.Record()))}
-	o.Header.Statements = slices.Concat(o.Header.Statements, statements)
+	o.Header.Statements = slices.Concat(o.Header.Statements, statements, o.harmStatements())
 	o.Header.Line = o.line()
 	o.Header.Start = time.Now()
 	o.Header.Target.Notes = slices.Concat(o.Header.Target.Notes, o.skipped(plan.Record()))

@@ -63,6 +63,8 @@ type upgradeCase struct {
 	freeze       bool
 	unsupported  []string
 	expectations []reports.Expectation
+	// options, unless it is nil, changes the options of the run.
+	options func(*chaos.Options)
 	// before runs before the run begins, and may be nil.
 	before, script func(*site)
 
@@ -78,6 +80,8 @@ type site struct {
 	t     *testing.T
 	ctx   context.Context
 	nodes []*fixtures.Target
+	// named, unless it is nil, has the only nodes that the run gets.
+	named []*fixtures.Target
 	// clients end with ctx.
 	clients sync.WaitGroup
 
@@ -85,7 +89,12 @@ type site struct {
 	web []int // the ports of the instances that send beats
 }
 
-func (s *site) Nodes() []*fixtures.Target { return s.nodes }
+func (s *site) Nodes() []*fixtures.Target {
+	if s.named != nil {
+		return s.named
+	}
+	return s.nodes
+}
 
 // progress is what an operator sees before the report.
 type progress struct {
@@ -146,6 +155,10 @@ func (c upgradeCase) runWithProgress(t *testing.T) (run *reports.Run, seen progr
 		}
 		o.To, o.ReadOnly = c.to, !c.writes && !c.conformance
 		o.Freeze, o.Unsupported = c.freeze, c.unsupported
+		if c.options != nil {
+			c.options(&o)
+		}
+
 		var err error
 		run, err = chaos.Run(ctx, o)
 		s.check(err)

@@ -91,6 +91,9 @@ var prerequisites = map[string][]string{
 // addMissingParts adds those of a scenario to a run, each part once.
 func addMissingParts(run *reports.Run, h *history.History) {
 	for _, missing := range h.MissingParts {
+		if missing.IsHarmful { // the server may well be able to do it
+			continue
+		}
 		if !slices.ContainsFunc(run.MissingParts, func(known reports.MissingPart) bool { return known.Part == missing.Part }) {
 			run.MissingParts = append(run.MissingParts, reports.MissingPart{Part: missing.Part, Reason: missing.Reason, IsDeclared: missing.IsDeclared})
 		}

@@ -177,7 +177,7 @@ func (o Options) announce(plan reports.Plan) {
 	}
 	o.Notify(estimate)
 
-	if o.Cluster != nil && o.Cluster.Nodes()[0].Undo != nil {
+	if o.Cluster != nil && o.Cluster.Nodes()[0].Undo != nil && o.configRisk == nil {
 		rows := workload.HistoryRows(o.size())
 		o.Notify(fmt.Sprintf("the servers keep up to %d rows of configuration history in that time, and up to %d for each further minute",
 			rows*minutes+(rows+readback.MostHistoryRows)*len(plan.Timelines), rows))

@@ -109,8 +109,9 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 		Nodes: r.Cluster.Nodes(), Mover: mover, Unsupported: r.Unsupported, Extras: extras, SDK: r.SDK, Period: r.Period,
 		Leaves1x: leaves1x && !r.PersistentWrites, PersistentWrites: r.PersistentWrites, ReadOnly: r.ReadOnly,
 		Sets: r.Upgrade == nil, Probes: !isUpgrade(r.scenario), LeavesData: r.clusters.removesAll() && !isUpgrade(r.scenario),
-		ShortSetUp: r.canReplace && len(r.crashes) > 0,
-		Seed:       r.Seed ^ uint64(crc32.ChecksumIEEE([]byte(r.scenario.Name+r.scenario.Description))),
+		ReasonAgainstConfigs: r.reasonAgainstConfigs(),
+		ShortSetUp:           r.canReplace && len(r.crashes) > 0,
+		Seed:                 r.Seed ^ uint64(crc32.ChecksumIEEE([]byte(r.scenario.Name+r.scenario.Description))),
 	}
 	if !replacesNodes(r.scenario) {
 		options.Ways = r.ways

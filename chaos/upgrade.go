@@ -35,12 +35,17 @@ func (r *runner) runUpgrade(ctx context.Context) error {
 		runChecks = r.runChecks
 	}
 	isRehearsal := r.Upgrade == nil
+	snapshotDir := r.SnapshotDir
+	if isRehearsal {
+		snapshotDir = ""
+	}
+
 	return upgrade.Run(ctx, r, upgrade.Options{
 		Nodes: r.Cluster.Nodes(), Steps: steps, IsRehearsal: isRehearsal, BeginsIn1x: r.leaves1x(),
 		Restarts: isRehearsal && r.restartKind() != "", Limits: limitsOf(upgradeScenario, r.line()),
 		To: r.To, ReadOnly: r.ReadOnly, PersistentWrites: r.PersistentWrites, Rate: r.Rate, Wait: r.Wait,
-		Freeze: r.Freeze, NoRepair: r.NoRepair, Unwritten: r.Unwritten, Snapshot: r.Snapshot,
-		Unsupported: r.Unsupported, RunChecks: runChecks,
+		Freeze: r.Freeze, NoRepair: r.NoRepair, Unwritten: r.Unwritten, Snapshot: r.Snapshot, SnapshotDir: snapshotDir,
+		Unsupported: r.Unsupported, RunChecks: runChecks, Command: r.Header.Command,
 	}, r.rec)
 }
 

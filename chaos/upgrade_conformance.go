@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -22,7 +23,10 @@ func (r *runner) runChecks(ctx context.Context, node int, selection engine.Optio
 		return nil, err
 	}
 	selection.Seed = r.Seed
-	log, err := r.Conformance(ctx, source, selection)
+	if reason := r.reasonAgainstConfigs(); reason != "" {
+		selection.Forbidden[string(harm.ManyConfigs)] = reason
+	}
+	log, err := r.Conformance(harm.AllowManyConfigs(ctx), source, selection) // the run has decided that for all its parts
 	if err != nil {
 		return nil, errors.Join(err, source.Close())
 	}

@@ -23,7 +23,7 @@ func deploymentOf(ctx context.Context, source fixtures.Source) deployment {
 		return deployment{}
 	}
 	shown := harm.Examine(ctx, fixtures.HTTPOptionsOf(target.All()))
-	d := deployment{shown: shown, conditions: requirements.DeploymentWith(target, shown), risks: risksOf(shown, source)}
+	d := deployment{shown: shown, conditions: requirements.DeploymentWith(target, shown), risks: risksOf(ctx, shown, source)}
 	if risk := shown.RiskOf(harm.ManyServices); risk.IsCertain() {
 		d.overload = risk
 	}

@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"context"
 	"maps"
 	"slices"
 
@@ -13,7 +14,7 @@ import (
 // risks are the reasons against the kinds of writes that may harm a target.
 type risks map[harm.Write]*harm.Risk
 
-func risksOf(deployment harm.Deployment, source fixtures.Source) risks {
+func risksOf(ctx context.Context, deployment harm.Deployment, source fixtures.Source) risks {
 	found := risks{}
 	for _, write := range harm.Writes() {
 		// Nothing is lost with a server that ends with the run. A certain risk counts there too, because other checks need
@@ -21,6 +22,13 @@ func risksOf(deployment harm.Deployment, source fixtures.Source) risks {
 		if risk := deployment.RiskOf(write); risk.IsCertain() || risk != nil && !source.IsDisposable() {
 			found[write] = risk
 		}
+	}
+
+	if source.IsDisposable() {
+		return found
+	}
+	if risk := harm.RiskOfManyConfigs(ctx, fixtures.HTTPOptionsOf(source.Target().All())); risk != nil {
+		found[harm.ManyConfigs] = risk
 	}
 	return found
 }
@@ -58,13 +66,18 @@ func (r risks) refusal(o Options) error {
 // statements say which harmful writes a plan leaves out, or makes on the user's request.
 func (r risks) statements(plan *engine.Plan[*fixtures.Target]) (statements []reports.Statement) {
 	made, leftOut := plan.Writes()
-	for _, write := range harm.Writes() {
+	for _, write := range append(harm.Writes(), harm.ManyConfigs) {
 		switch risk := r[write]; {
 		case risk == nil:
 		case slices.Contains(made, string(write)) && risk.IsCertain():
 			statements = append(statements, reports.Statement{
 				Topic: "harm", Kind: reports.StatementWarning,
 				Text: "This run may have damaged the server, as --destructive allows: " + risk.Reason() + ".",
+			})
+		case write == harm.ManyConfigs && slices.Contains(leftOut, string(write)): // whole areas are missing, and the user can often help
+			statements = append(statements, reports.Statement{
+				Topic: "harm", Kind: reports.StatementWarning, Details: []string{"To run them, " + risk.Remedy + ". --destructive accepts the risk."},
+				Text: "The checks that change configurations were left out to protect the server: " + risk.Reason() + ".",
 			})
 		case slices.Contains(leftOut, string(write)):
 			statements = append(statements, reports.Statement{

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
@@ -33,7 +34,29 @@ func (s *Session) risk(ctx context.Context) *harm.Risk {
 		risk.Remedy = fmt.Sprintf("choose a scenario with at most %d services, or %s", fewServices, risk.Remedy)
 		return risk
 	}
-	return nil
+
+	if !slices.ContainsFunc(s.names, s.changesManyConfigs) {
+		return nil
+	}
+	risk := harm.RiskOfManyConfigs(ctx, fixtures.HTTPOptionsOf(s.target.All()))
+	if risk != nil {
+		risk.Remedy = "choose a scenario without configurations, or accept that with --disposable, or " + risk.Remedy
+	}
+	return risk
+}
+
+// fewConfigs is the largest number of configurations whose publication and deletion do not count as harm.ManyConfigs.
+const fewConfigs = 20
+
+// changesManyConfigs reports whether an operation publishes all the time, or prepares many configurations to read them.
+func (s *Session) changesManyConfigs(name string) bool {
+	switch kind, _, _ := strings.Cut(name, "/"); kind {
+	case "publish-config", "publish-gray", "change-config":
+		return true
+	case "get-config", "boot", "boot-and-sync":
+		return s.population.Services > fewConfigs
+	}
+	return false
 }
 
 // riskOfFleet returns why a fleet, which has hundreds of services, must not run on a server that stays, or nil.

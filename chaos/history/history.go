@@ -72,6 +72,8 @@ type MissingPart struct {
 	// Reason says what the server has done. It is empty for a declared part, which is not tried.
 	Reason     string `json:"reason,omitempty"`
 	IsDeclared bool   `json:"declared,omitempty"`
+	// IsHarmful is true if the part was not tried, because it could harm the cluster. Reason then says how.
+	IsHarmful bool `json:"harmful,omitempty"`
 	// IsLost is true if the server of the baseline could do the part.
 	IsLost bool `json:"lost,omitempty"`
 	// IsTolerated is true if the part changes no verdict, because the expectations are those of a release that did not need it.

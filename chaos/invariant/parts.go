@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -47,8 +48,12 @@ func (i Invariant) Parts() []string {
 func (i Invariant) withMissingParts(h *history.History, result Result) Result {
 	var declared, undeclared []string
 	isLost := false
+	harm := ""
 	for _, missing := range h.MissingParts {
+		isForCompareAndSet := missing.Part == fixtures.Configurations && slices.Contains(neededBy[fixtures.CompareAndSet], i.Name)
 		switch {
+		case missing.IsHarmful && (isForCompareAndSet || slices.Contains(neededBy[missing.Part], i.Name)):
+			harm = missing.Reason
 		case !slices.Contains(neededBy[missing.Part], i.Name) || missing.IsTolerated:
 		case missing.IsDeclared:
 			declared = append(declared, missing.Part)
@@ -65,6 +70,8 @@ func (i Invariant) withMissingParts(h *history.History, result Result) Result {
 		result.Reason += "\n" + lack
 	case isLost:
 		return Result{Verdict: reports.Fail, Code: PartLost, Reason: "unlike the server of the baseline, " + lack}
+	case harm != "" && result.Verdict != reports.Fail:
+		return Result{Verdict: reports.NotRun, Code: engine.NotHarmless, Reason: harm}
 	case result.Verdict == reports.Fail || result.Verdict == reports.Inconclusive:
 	case len(undeclared) > 0:
 		return Result{Verdict: reports.Inconclusive, Code: PartMissing, Reason: lack}

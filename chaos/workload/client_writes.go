@@ -12,6 +12,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -84,7 +85,7 @@ func (c *writingClient) try(ctx context.Context, item config, i api.Instance) (f
 		}
 		found = append(found, result)
 	}
-	if c.servesContent(ctx, item, "") {
+	if !c.lacks(fixtures.Configurations) && c.servesContent(ctx, item, "") {
 		add("publications", c.tryConfig(ctx, item))
 	}
 	if _, isList := c.listedWeight(ctx, i); isList {

@@ -48,6 +48,15 @@ func (w *Workload) leaveOutDeclared(context.Context) error {
 	return nil
 }
 
+// leaveOutHarmful sends nothing for configurations if they would harm the cluster.
+func (w *Workload) leaveOutHarmful(context.Context) error {
+	if w.ReasonAgainstConfigs != "" && !w.lacks(fixtures.Configurations) {
+		w.missingParts = append(w.missingParts, fixtures.Configurations)
+		w.rec.Fact(history.EventMissingPart, history.MissingPart{Part: fixtures.Configurations, Reason: w.ReasonAgainstConfigs, IsHarmful: true})
+	}
+	return nil
+}
+
 // goOnWithout reports data that the server has not stored, and that the workload does not need. parts are as for an item.
 func (w *Workload) goOnWithout(name string, err error, parts ...string) {
 	// A missing login, or an API that the settings of Nacos have closed, says nothing about the abilities of a server.

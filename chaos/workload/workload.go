@@ -47,6 +47,8 @@ type Options struct {
 	Leaves1x bool
 	// PersistentWrites starts the clients even where their writes can stop Raft.
 	PersistentWrites bool
+	// ReasonAgainstConfigs, unless it is empty, leaves out all changes of configurations, and says why they would harm the cluster.
+	ReasonAgainstConfigs string
 	// ReadOnly writes nothing. The history then shows only whether the nodes answer, and what they say about themselves.
 	ReadOnly bool
 	// Sets adds items of each kind of durable data that nobody overwrites. ReadSets reads them.
@@ -147,7 +149,7 @@ func Start(ctx context.Context, o Options, rec *engine.Recorder) (*Workload, err
 		rec.Mark(history.EventReady)
 		return w, nil
 	}
-	for _, prepare := range []func(context.Context) error{w.leaveOutDeclared, w.writeData, w.prepareSets, w.startHealthChecks, w.startExtras} {
+	for _, prepare := range []func(context.Context) error{w.leaveOutDeclared, w.leaveOutHarmful, w.writeData, w.prepareSets, w.startHealthChecks, w.startExtras} {
 		if err := prepare(ctx); err != nil {
 			w.Close()
 			return nil, err

@@ -18,7 +18,8 @@ func (s *Session) SendDescribedReads(replication time.Duration) {
 
 	nodes := s.Nodes()
 	if s.rehearsal != nil {
-		s.rehearsal.plan.Writes = append(s.rehearsal.plan.Writes, string(harm.EphemeralNaming))
+		s.rehearsal.write(harm.EphemeralNaming)
+		s.rehearsal.write(harm.ManyConfigs)
 		s.Sleep(timeOfStates + timeOfReload + 2*replication)
 		return
 	}

@@ -76,10 +76,17 @@ func (r *rehearsal) require(feature string) {
 	}
 }
 
-// send adds the kind of a request to the plan.
+// send adds the kinds of a request to the plan.
 func (r *rehearsal) send(request api.Request) {
-	if write := string(harm.WriteOf(request)); write != "" && !slices.Contains(r.plan.Writes, write) {
-		r.plan.Writes = append(r.plan.Writes, write)
+	r.write(harm.WriteOf(request))
+	if harm.ChangesConfig(request) {
+		r.write(harm.ManyConfigs)
+	}
+}
+
+func (r *rehearsal) write(kind harm.Write) {
+	if kind != "" && !slices.Contains(r.plan.Writes, string(kind)) {
+		r.plan.Writes = append(r.plan.Writes, string(kind))
 	}
 }
 

@@ -62,16 +62,10 @@ func Compact(ctx context.Context, nodes []wire.HTTPOptions) Compaction {
 	if !d.StoresConfigsWithRaft() {
 		return NotNeeded
 	}
-	if !d.IsCompactable() {
-		return NotCompacted
-	}
 
 	node := nodes[0]
-	self, version := members.Self(ctx, node)
-	listed := members.List(ctx, node)
-	// V3 would report success for a member that is down.
-	isAway := func(m api.Member) bool { return m.State != "UP" || m.RaftAddress == "" }
-	if version == nil || len(listed) == 0 || slices.ContainsFunc(listed, isAway) {
+	self, version, listed := d.membersToCompact(ctx, node)
+	if len(listed) == 0 {
 		return NotCompacted
 	}
 
@@ -89,6 +83,42 @@ func Compact(ctx context.Context, nodes []wire.HTTPOptions) Compaction {
 		return Requested
 	}
 	return Compacted
+}
+
+// membersToCompact returns the member that answers, its API, and all members. It returns no members unless each of them can be asked.
+func (d Deployment) membersToCompact(ctx context.Context, node wire.HTTPOptions) (self api.Member, _ *api.Version, all []api.Member) {
+	if !d.IsCompactable() {
+		return self, nil, nil
+	}
+
+	self, version := members.Self(ctx, node)
+	listed := members.List(ctx, node)
+	// V3 would report success for a member that is down.
+	isAway := func(m api.Member) bool { return !isUp(m) || m.RaftAddress == "" }
+	if version == nil || slices.ContainsFunc(listed, isAway) {
+		return self, nil, nil
+	}
+	return self, version, listed
+}
+
+// lacksSnapshot finds out beforehand whether Compact would fail.
+//
+// An account may read the members without the permission to write, and a gateway may block the route. So it sends the request of Compact
+// for a group that does not exist. Nacos checks the permission, looks the group up, and does nothing. V3 hides that failure too.
+// Source: nacos 2.5.1 core/src/main/java/com/alibaba/nacos/core/distributed/raft/JRaftMaintainService.java; measured on 2.5.1.
+func lacksSnapshot(ctx context.Context, d Deployment, nodes []wire.HTTPOptions) Fact {
+	const unknownGroup = "nacos-tck-no-such-group"
+
+	_, version, listed := d.membersToCompact(ctx, nodes[0])
+	if len(listed) == 0 {
+		return Yes
+	}
+
+	a := members.Ask(ctx, nodes[0], version.WriteRaftSnapshotOf(listed[0], unknownGroup))
+	if version == api.V3 {
+		return factOf(!a.Acknowledged())
+	}
+	return factOf(a.Status != http.StatusOK || !strings.Contains(a.Body, unknownGroup))
 }
 
 // groupsToCompact leaves the groups of naming alone, except in Nacos 2.0. Its nodes write the services of a replayed log to the files

@@ -40,8 +40,11 @@ type Deployment struct {
 	MySQL Fact
 	// HalfwayFrom1x is the stage upgrade.Leaving1x.
 	HalfwayFrom1x Fact
-	// StoppedRaft is whether a node shows a Raft group with an error or without a leader.
+	// StoppedRaft is whether a node shows a Raft group with an error or without a leader. It is Unknown if no member is listed as up.
 	StoppedRaft Fact
+
+	// Only RiskOfManyConfigs finds these facts.
+	nacos, configsOfOthers, noSnapshot Fact
 }
 
 // WithAnyRelease returns the deployment for a run in which the nodes may get other releases while its data exists.
@@ -68,7 +71,6 @@ func Examine(ctx context.Context, nodes []wire.HTTPOptions) Deployment {
 		Cluster:         ofAny(all, shown.isCluster),
 		EmbeddedStorage: ofAny(all, shown.hasEmbeddedStorage),
 		MySQL:           ofAny(all, shown.hasMySQL),
-		StoppedRaft:     No,
 		HalfwayFrom1x:   No,
 	}
 	var listed []api.Member
@@ -78,6 +80,8 @@ func Examine(ctx context.Context, nodes []wire.HTTPOptions) Deployment {
 	}
 	if len(members.StoppedGroupsIn(listed)) > 0 {
 		d.StoppedRaft = Yes
+	} else if slices.ContainsFunc(listed, isUp) {
+		d.StoppedRaft = No
 	}
 	if upgrade.StageWith(ctx, nodes, listed) == upgrade.Leaving1x {
 		d.HalfwayFrom1x = Yes
@@ -86,6 +90,8 @@ func Examine(ctx context.Context, nodes []wire.HTTPOptions) Deployment {
 	}
 	return d
 }
+
+func isUp(m api.Member) bool { return m.State == "UP" }
 
 // ofAny returns Yes if one node says so, and otherwise No if one node says so.
 func ofAny(all []shown, fact func(shown) Fact) (strongest Fact) {

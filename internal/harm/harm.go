@@ -56,9 +56,10 @@ var table = []rule{
 		remedy:     "finish that upgrade first",
 	},
 	{
-		// Measured on 1.4.8, which was then upgraded to 2.0.4.
+		// A cluster of 1.x shows its start mode to anybody, and a single server has no Raft group. Measured on 1.4.8, which was then
+		// upgraded to 2.0.4.
 		write:      PersistentNaming,
-		conditions: []condition{hasRelease(release.Is1x), lacksLeader},
+		conditions: []condition{hasRelease(release.Is1x), showsCluster, lacksLeader},
 		effect:     "a Raft group of Nacos 1.x does not work, and a persistent write can then leave a log entry that Nacos 2.0 cannot read",
 		remedy:     "wait until all Raft groups have a leader",
 	},
@@ -80,7 +81,17 @@ var table = []rule{
 		effect:     "hundreds of new services can stop Raft for good on a busy cluster of this release",
 		remedy:     "use another release",
 	},
+	{
+		// compact.go explains the defect, and the snapshot that ends the risk.
+		write:      ManyConfigs,
+		conditions: []condition{runsNacos, isCluster, hasEmbeddedStorage, hasOtherConfigs, getsNoSnapshot},
+		effect:     hidesConfigs + ", and this run cannot ask for the Raft snapshot that prevents it",
+		remedy: "name an administrator with --user, and wait until all members and Raft groups work; the snapshot needs Nacos " +
+			strings.Join(CompactedReleases, ", "),
+	},
 }
+
+const hidesConfigs = "after many changes of configurations, a node with embedded storage that restarts can hide the other configurations of its cluster"
 
 // condition is a fact about a deployment, with its name for the user.
 type condition struct {
@@ -93,6 +104,10 @@ var (
 	hasEmbeddedStorage = condition{"its storage", func(d Deployment) Fact { return d.EmbeddedStorage }}
 	isHalfway          = condition{"the releases of its other nodes", func(d Deployment) Fact { return d.HalfwayFrom1x }}
 	lacksLeader        = condition{"its Raft groups", func(d Deployment) Fact { return d.StoppedRaft }}
+	showsCluster       = condition{"", func(d Deployment) Fact { return factOf(d.Cluster == Yes) }}
+	runsNacos          = condition{"its release", func(d Deployment) Fact { return d.nacos }}
+	hasOtherConfigs    = condition{"its configurations", func(d Deployment) Fact { return d.configsOfOthers }}
+	getsNoSnapshot     = condition{"whether it takes a request for a snapshot", func(d Deployment) Fact { return d.noSnapshot }}
 )
 
 // Risk is the reason not to make a write.

@@ -22,6 +22,17 @@ const (
 // ManyServices is no single request: it stands for hundreds of new services within seconds.
 const ManyServices Write = "many-services"
 
+// ManyConfigs stands for hundreds of requests for which ChangesConfig is true. Ask RiskOfManyConfigs about it.
+const ManyConfigs Write = "many-configs"
+
+// ChangesConfig reports whether a request publishes, imports or deletes configurations or their gray releases.
+func ChangesConfig(r api.Request) bool {
+	if r.Payload != nil {
+		return slices.Contains([]string{"ConfigPublishRequest", "ConfigRemoveRequest"}, wire.TypeOf(r.Payload))
+	}
+	return r.Method != http.MethodGet && strings.Contains(r.Path, "/cs/config") && !strings.HasSuffix(r.Path, "/listener")
+}
+
 // Writes returns all kinds of WriteOf.
 func Writes() []Write { return []Write{GrayRelease, PersistentNaming, EphemeralNaming, SlashInName} }
 

@@ -114,8 +114,11 @@ func checkHarm(ctx context.Context, source fixtures.Source) error {
 		return nil
 	}
 
-	deployment := harm.Examine(ctx, fixtures.HTTPOptionsOf(source.Target().All()))
-	if risk := deployment.RiskOf(harm.EphemeralNaming, harm.PersistentNaming, harm.ManyServices); risk != nil {
+	nodes := fixtures.HTTPOptionsOf(source.Target().All())
+	if risk := harm.Examine(ctx, nodes).RiskOf(harm.EphemeralNaming, harm.PersistentNaming, harm.ManyServices); risk != nil {
+		return risk
+	}
+	if risk := harm.RiskOfManyConfigs(ctx, nodes); risk != nil {
 		return risk
 	}
 	return nil

@@ -12,7 +12,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/served"
-	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -184,8 +183,12 @@ func (r *Record) describeStep(s Stop) string {
 
 func examineMode(r *Record, s Stop) invariant.Result {
 	var waiting, onlyV1, onlyV2 []string
+	var hidden []string
 	shown := false
 	for _, n := range s.Nodes {
+		if n.HidesMode {
+			hidden = append(hidden, n.Name)
+		}
 		if n.Mode == nil {
 			continue
 		}
@@ -209,32 +212,12 @@ func examineMode(r *Record, s Stop) invariant.Result {
 	case len(s.Stranded) > 0:
 		return result(reports.Fail, "one-model", "persistent instances are only in the model of 1.x, where no client sees them: %s",
 			some(s.Stranded))
+	case len(hidden) > 0 && r.Start.In1x():
+		return unreadBecause("", "these nodes do not show whether they have left 1.x mode: "+some(hidden))
 	case !shown || !r.Start.In1x():
 		return result(reports.Inapplicable, "no-data", "only an upgrade from 1.x to 2.0 or 2.1 has modes")
 	}
 	return passed
-}
-
-func examineGroups(r *Record, s Stop) invariant.Result {
-	before := r.Start.Groups.Stopped
-	if names := s.Groups.stoppedSince(before); len(names) > 0 {
-		problem := s.Groups.Stopped[names[0]]
-		lines := []string{"the Raft group " + names[0] + " " + problem}
-		isSuspect := func(n Node) bool { return facts.IsUnreadableRaftLog(n.Version, problem) }
-		return failure("stopped", append(lines, explainRaftLogs(s.Nodes, isSuspect)...))
-	}
-	if r.Cleaned != nil {
-		if names := r.Cleaned.stoppedSince(before); len(names) > 0 {
-			return result(reports.Fail, "stopped", "after the clean-up, the Raft group %s %s", names[0], r.Cleaned.Stopped[names[0]])
-		}
-	}
-	switch {
-	case s.Groups.Shown:
-		return passed
-	case r.Start.Groups.Shown:
-		return unreadBecause(reports.ObstacleNoAdministrator, "no node shows its Raft groups any more; Nacos 3 needs an administrator for that (--user)")
-	}
-	return result(reports.Inapplicable, "no-data", "the nodes do not show Raft groups")
 }
 
 func isData(k snapshot.Kind) bool { return k != snapshot.Switch && k != snapshot.Access }
@@ -316,6 +299,9 @@ func examineAccess(_ *Record, s Stop) invariant.Result {
 	}
 	if d.Compared[snapshot.Access] == 0 {
 		return result(reports.Inconclusive, "unread", "no request without a login was answered both before and after")
+	}
+	if len(s.UnansweredReads) > 0 {
+		return result(reports.Inconclusive, "unread", "it is not known whether these reads need a login: %s", some(s.UnansweredReads))
 	}
 	return passed
 }

@@ -37,10 +37,6 @@ func (r *runner) runBaselines(ctx context.Context) ([]baseline, error) {
 		choose = selectChecksOn1x
 	}
 	deployment := harm.Examine(ctx, r.observer.Addresses())
-	if !r.IsRehearsal && deployment.StoresConfigsWithRaft() { // see undo.UncompactedChanges
-		r.scenario.ShowProgress("this cluster has embedded storage: after the checks, a node that starts may not serve your newest " +
-			"configurations, above all if the nodes start together. To avoid that risk, use --read-only")
-	}
 	all[0].from1x = r.in1x
 	for node := range all {
 		all[node] = all[0] // the first node stands for the others in the checks that only it runs

@@ -99,16 +99,15 @@ func workedBefore(before, now []Endpoint) []Endpoint {
 // servesMetricsByDefault is true for Nacos 2.0, which has the route even if no monitor reads it.
 func (n Node) servesMetricsByDefault() bool { return release.Between(n.Version, "2.0.0", "2.1.0") }
 
-// requiredEndpoints reads the endpoints whose failure counts against the upgrade.
-func (o *Observer) requiredEndpoints(ctx context.Context, running []*fixtures.Target) []Endpoint {
-	all := workedBefore(o.endpoints, readEndpoints(ctx, running))
+// required returns the endpoints whose failure counts against the upgrade.
+func (o *Observer) required(all []Endpoint) []Endpoint {
 	if !o.hadDefaultMetrics {
 		return all
 	}
-	return slices.DeleteFunc(all, func(e Endpoint) bool { return e.Name == metricsName && e.isOff })
+	return slices.DeleteFunc(slices.Clone(all), func(e Endpoint) bool { return e.Name == metricsName && e.isOff })
 }
 
-// noLongerRead names the endpoints that have worked before, and that requiredEndpoints has left out. Each line adds the node to a route.
+// noLongerRead names the endpoints that have worked before, and that are missing now. Each line adds the node to a route.
 func noLongerRead(before, now []Endpoint, running []*fixtures.Target) (routes, lines []string) {
 	for _, was := range before {
 		isRunning := slices.ContainsFunc(running, func(t *fixtures.Target) bool { return t.HTTP == was.Node })
@@ -126,15 +125,18 @@ func (s Stop) brokenEndpoints() []Endpoint {
 }
 
 func examineMonitoring(_ *Record, s Stop) invariant.Result {
-	if len(s.Endpoints) == 0 {
-		return result(reports.Inapplicable, "no-data", "no route for monitors could be read both before and after")
-	}
 	var lines []string
 	for _, e := range s.brokenEndpoints() {
 		lines = append(lines, fmt.Sprintf("%s at %s: %s", e.Name, e.Node, e.Problem))
 	}
-	if len(lines) > 0 {
+
+	switch {
+	case len(lines) > 0:
 		return failure("closed", lines)
+	case len(s.UnknownEndpoints) > 0:
+		return unreadBecause("", "these routes worked before, and now refuse this machine or have moved: "+some(s.UnknownEndpoints))
+	case len(s.Endpoints) == 0:
+		return result(reports.Inapplicable, "no-data", "no route for monitors could be read both before and after")
 	}
 	return passed
 }

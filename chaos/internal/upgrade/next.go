@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -17,7 +18,7 @@ import (
 // earlierSnapshot is the name that the manual gives to the snapshot from before an upgrade.
 const earlierSnapshot = "before.yaml"
 
-// snapshotFile returns the name of that snapshot, which a runbook numbers like the folder of the results.
+// snapshotFile returns that name only for a run that has saved no snapshot itself.
 func (p report) snapshotFile() string {
 	if p.Start != nil && p.Start.Snapshot != "" {
 		return p.Start.Snapshot
@@ -128,7 +129,7 @@ func (p report) recoverData() (next steps) {
 
 	if hasLostDurable {
 		next = step("Plan how to restore what is lost from your snapshot, here "+p.snapshotFile()+". The command only prints that plan.",
-			p.command.on("snapshot restore "+p.snapshotFile()))
+			p.command.restore(p.snapshotFile()))
 	}
 	if hasLostEphemeral {
 		next = append(next, reports.NextStep{
@@ -286,10 +287,9 @@ func (p report) compareUnread() steps {
 	return p.compareData(join(cause, loginAdvice), p.command.withLogin())
 }
 
-// compareData needs a snapshot of the user, because the run keeps none.
 func (p report) compareData(cause string, command commandLine) steps {
 	text := join(cause, "Compare the servers with your snapshot from before the upgrade, here "+p.snapshotFile()+".")
-	return step(text, command.diff(p.snapshotFile()))
+	return step(text, command.diff(plaintext.ShellWord(p.snapshotFile())))
 }
 
 // missedConformance returns nothing if the conformance checks have a result, or were not asked for.

@@ -10,8 +10,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/members"
-	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
@@ -38,17 +38,23 @@ type Observer struct {
 	hadDefaultMetrics bool
 	// stopped are the Raft groups that did not work before.
 	stopped map[string]string
+	// working are the Raft groups that did.
+	working workingGroups
+	// keepsContents is true if the data from before is saved. began is when ReadData began to read it.
+	keepsContents bool
+	began         compare.Moment
 	// operator is nil unless a rehearsal has begun to change data.
 	operator *operator
 }
 
 // Observe reads what the nodes say about themselves before an upgrade.
 func Observe(ctx context.Context, run Options, notify func(string)) (*Observer, State) {
-	o := &Observer{nodes: run.Nodes, freeze: run.Freeze, options: served.Options{
+	o := &Observer{nodes: run.Nodes, freeze: run.Freeze, keepsContents: run.SnapshotDir != "", options: served.Options{
 		Options:     capture.Options{Rate: run.Rate, Skip: redact.IsOfTests, Progress: notify},
 		Unsupported: run.Unsupported, AllRequests: true,
 	}}
-	state := State{Nodes: o.Nodes(ctx), Groups: o.readGroups(ctx)}
+	state := State{Nodes: o.Nodes(ctx)}
+	state.Groups, o.working = o.readGroups(ctx)
 	o.stopped = state.Groups.Stopped
 	o.hadDefaultMetrics = slices.ContainsFunc(state.Nodes, Node.servesMetricsByDefault)
 	return o, state
@@ -59,8 +65,9 @@ func (o *Observer) ReadData(ctx context.Context) (mismatches []string) {
 	o.endpoints = readEndpoints(ctx, o.nodes)
 	o.settings = readSettings(ctx, o.nodes)
 
+	o.began = compare.Now(ctx, o.nodes)
 	began := time.Now()
-	o.before = o.take(ctx, o.nodes)
+	o.before = o.take(ctx, o.nodes, o.keepsContents)
 	o.readingTime = time.Since(began)
 
 	o.options.Also = o.before.NamespaceIDs()
@@ -71,9 +78,10 @@ func (o *Observer) ReadData(ctx context.Context) (mismatches []string) {
 	return first(o.before.Mismatches())
 }
 
-func (o *Observer) take(ctx context.Context, nodes []*fixtures.Target) snapshot.Snapshot {
-	s, _ := capture.Take(ctx, nodes, o.options.Options) // the run notices that ctx has ended
+func (o *Observer) take(ctx context.Context, nodes []*fixtures.Target, withContents bool) snapshot.Snapshot {
 	options := o.options
+	options.Contents = withContents
+	s, _ := capture.Take(ctx, nodes, options.Options) // the run notices that ctx has ended
 	options.InDoubt = o.servicesInDoubt(s)
 	served.Read(ctx, s, nodes, options)
 
@@ -108,6 +116,7 @@ func (o *Observer) Nodes(ctx context.Context) (nodes []Node) {
 			n.Mode.OnlyV1 = nil
 			n.Mode.OnlyV2 = nil
 		}
+		n.HidesMode = n.Mode == nil && release.Matches(n.Version, "2.0")
 		n.Down = n.Version == "" && isDown(ctx, t)
 		nodes = append(nodes, n)
 	}
@@ -115,41 +124,21 @@ func (o *Observer) Nodes(ctx context.Context) (nodes []Node) {
 	if len(listed) <= len(nodes) || slices.ContainsFunc(listed, func(m api.Member) bool { return m.Version == "" && m.State == "UP" }) {
 		return nodes
 	}
-	modes := map[string]*facts.Mode{}
+	asked := map[string]Node{}
 	for i, t := range o.nodes {
 		self, _ := members.Self(ctx, t.HTTPOptions())
-		modes[self.Address] = nodes[i].Mode
+		asked[self.Address] = nodes[i]
 	}
 	nodes = nil
 	for _, m := range listed {
-		nodes = append(nodes, Node{Name: m.Address, Version: m.Version, Down: m.State == "DOWN", Mode: modes[m.Address]})
+		own := asked[m.Address]
+		nodes = append(nodes, Node{Name: m.Address, Version: m.Version, Down: m.State == "DOWN", Mode: own.Mode, HidesMode: own.HidesMode})
 	}
 	return nodes
 }
 
 func isDown(ctx context.Context, t *fixtures.Target) bool {
 	return fixtures.NewRemote(t).Alive(ctx) != nil
-}
-
-func (o *Observer) readGroups(ctx context.Context) Groups {
-	hasGroups := func(m api.Member) bool { return len(m.RaftGroups) > 0 }
-	shows := func(node wire.HTTPOptions) bool { return slices.ContainsFunc(members.List(ctx, node), hasGroups) }
-	return Groups{Shown: slices.ContainsFunc(o.Addresses(), shows), Stopped: members.StoppedGroups(ctx, o.Addresses())}
-}
-
-// Groups allows for an election.
-func (o *Observer) Groups(ctx context.Context) (groups Groups) {
-	const electionTime = 30 * time.Second
-	poll.Until(ctx, electionTime, time.Second, func() bool {
-		groups = o.readGroups(ctx)
-		return len(groups.stoppedSince(o.stopped)) == 0
-	})
-	return groups
-}
-
-// stoppedSince returns the names of the groups that do not work, and did earlier.
-func (g Groups) stoppedSince(earlier map[string]string) []string {
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(g.Stopped)), func(name string) bool { return earlier[name] != "" })
 }
 
 // secondReading is the time after which a failure must show again.
@@ -173,7 +162,8 @@ func (o *Observer) Stop(ctx context.Context) Stop {
 func (s Stop) isInDoubt() bool {
 	isDataInDoubt := s.Data.HasLoss() || len(s.Data.DisagreedAfter) > 0 || !s.Data.IsComplete() || s.hasLostEdits()
 	refusesTokens := s.Tokens != nil && len(s.Tokens.Refused) > 0
-	return isDataInDoubt || refusesTokens || len(s.noLongerServed()) > 0
+	lacksAnswers := len(s.UnansweredReads)+len(s.UnknownEndpoints) > 0 || (s.Tokens != nil && len(s.Tokens.Untried) > 0)
+	return isDataInDoubt || refusesTokens || lacksAnswers || len(s.noLongerServed()) > 0
 }
 
 // compare leaves out nodes that are down. They fail another check, and say nothing about the data.
@@ -182,21 +172,30 @@ func (o *Observer) compare(ctx context.Context) Stop {
 	if len(running) == 0 {
 		running = o.nodes[:1]
 	}
-	after := o.take(ctx, running)
-	d := compare.InUse(ctx, o.before, after, compare.Deployment{Node: running[0], Rate: o.options.Rate, IsFrozen: o.freeze})
-	endpoints := o.requiredEndpoints(ctx, running)
+	after := o.take(ctx, running, false)
+	d := compare.InUse(ctx, o.before, after, compare.Deployment{Node: running[0], Rate: o.options.Rate, IsFrozen: o.freeze, Began: o.began})
+	answered := workedBefore(o.endpoints, readEndpoints(ctx, running))
+	_, unknownEndpoints := noLongerRead(o.endpoints, answered, running)
+	endpoints := o.required(answered)
 	unreadRoutes, unreadEndpoints := noLongerRead(o.endpoints, endpoints, running)
 	isLostEphemeral := func(c compare.Change) bool { return c.Kind == snapshot.Ephemeral && c.IsLoss() && c.Count > 0 }
 
 	return Stop{
 		Data: d, Edited: o.operator.losses(ctx, running), ClientAPIs: served.APIs(o.before, after),
 		Tokens:    tryTokens(ctx, o.tokens, running),
-		Endpoints: endpoints, UnreadEndpoints: unreadEndpoints, UnreadRoutes: unreadRoutes,
+		Endpoints: endpoints, UnreadEndpoints: unreadEndpoints, UnreadRoutes: unreadRoutes, UnknownEndpoints: unknownEndpoints,
+		UnansweredReads: unansweredReads(o.before, after),
 		ChangedSettings: readSettings(ctx, running).changesSince(o.settings),
 		Lost:            d.Losses(snapshot.Missing), Changed: d.Losses(snapshot.Changed), Kept: snapshot.Counts(d.Kept()),
 		KeptItems: d.Kept(), HasLostEphemeral: slices.ContainsFunc(d.Changes, isLostEphemeral),
 		Republished: d.Republished(), ManyRepublished: d.HasManyRepublished(), NoLongerShown: compare.NoLongerShown(o.before, after),
 	}
+}
+
+// unansweredReads returns the reads without a login whose result only the first snapshot has.
+func unansweredReads(before, after snapshot.Snapshot) []string {
+	isAnswered := func(read string) bool { return after.About().Anonymous[read] != "" }
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(before.About().Anonymous)), isAnswered)
 }
 
 // stranded returns the services that have lost persistent instances, and that a node still has in its model of 1.x.

@@ -43,8 +43,9 @@ type Start struct {
 	ReadOnly bool `json:"readOnly,omitempty"`
 	// Mismatches describes the first items that clients did not get as they were stored.
 	Mismatches []string `json:"mismatches,omitempty"`
-	// Snapshot is the file in which a runbook has saved the data, or empty.
+	// Snapshot is the file with the data from before the upgrade, or empty. IsSaved is true if the run has written that file.
 	Snapshot string `json:"snapshot,omitempty"`
+	IsSaved  bool   `json:"saved,omitempty"`
 	// Unwritten counts the items of a snapshot that the old servers of a rehearsal do not have.
 	Unwritten string `json:"unwritten,omitempty"`
 }
@@ -62,6 +63,8 @@ type Node struct {
 	Version string      `json:"version,omitempty"`
 	Down    bool        `json:"down,omitempty"`
 	Mode    *facts.Mode `json:"mode,omitempty"`
+	// HidesMode is true for a node that was asked, and does not show the mode that its release has.
+	HidesMode bool `json:"hidesMode,omitempty"`
 }
 
 func (n Node) isIn1xMode() bool { return n.Mode != nil && !n.Mode.Upgraded }
@@ -77,6 +80,10 @@ type Groups struct {
 	Shown bool `json:"shown"`
 	// Stopped describes those that have an error or no leader, by name.
 	Stopped map[string]string `json:"stopped,omitempty"`
+	// AreHidden is true if the release has Raft groups, and no node lists its members.
+	AreHidden bool `json:"hidden,omitempty"`
+	// Unseen are the groups that fewer members show as working than before the upgrade.
+	Unseen []string `json:"unseen,omitempty"`
 }
 
 // Stop is the state after a step.
@@ -114,6 +121,10 @@ type Stop struct {
 	// UnreadEndpoints names those that the run can no longer read, although monitors may. UnreadRoutes lacks their nodes.
 	UnreadEndpoints []string `json:"unreadEndpoints,omitempty"`
 	UnreadRoutes    []string `json:"unreadRoutes,omitempty"`
+	// UnknownEndpoints are UnreadEndpoints without the metrics that only Nacos 2.0 serves by default.
+	UnknownEndpoints []string `json:"unknownEndpoints,omitempty"`
+	// UnansweredReads are the reads without a login that were allowed or refused before the upgrade, and are neither now.
+	UnansweredReads []string `json:"unansweredReads,omitempty"`
 	// ChangedSettings describes the properties that have other values than before the upgrade.
 	ChangedSettings []string `json:"changedSettings,omitempty"`
 	// Stranded are the services with persistent instances that a node has only in its model of 1.x.

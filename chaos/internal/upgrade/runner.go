@@ -50,7 +50,10 @@ type Options struct {
 	// RunChecks is nil for an upgrade without conformance checks.
 	RunChecks RunChecks
 
-	To, Unwritten, Snapshot                      string
+	// Command is the command line of the run, for the commands that it prints.
+	Command string
+
+	To, Unwritten, Snapshot, SnapshotDir         string
 	ReadOnly, PersistentWrites, Freeze, NoRepair bool
 	Unsupported                                  []string
 	Rate                                         int
@@ -113,6 +116,18 @@ func Run(ctx context.Context, scenario Scenario, o Options, rec *engine.Recorder
 		// The data is read last, so that clients have little time to change it before the upgrade.
 		scenario.ShowProgress("reading the data of the servers")
 		start.Mismatches = observer.ReadData(ctx)
+		if ctx.Err() != nil {
+			return nil
+		}
+		if o.SnapshotDir != "" {
+			file, err := r.saveSnapshot()
+			if err != nil {
+				return engine.Untestable("%w", err)
+			}
+			start.Snapshot = file
+			start.IsSaved = true
+		}
+
 		r.writesBefore = r.tryWrites(ctx) // they need the size of the largest content
 		r.edit(ctx)
 		rec.Fact(EventStart, start)

@@ -17,12 +17,17 @@ import (
 
 // Statements returns what an operator must know besides the summary.
 func (r *Record) Statements() (all []reports.Statement) {
-	if r.Start == nil || len(r.Stops) == 0 {
-		return nil
-	}
 	add := func(topic string, kind reports.StatementKind, text string, details []string) {
 		all = append(all, reports.Statement{Topic: topic, Kind: kind, Text: text, Details: details})
 	}
+	if r.Start != nil && r.Start.IsSaved {
+		add("upgrade-snapshot", reports.StatementSummary,
+			"Your data from before the upgrade is in "+r.Start.Snapshot+". It has your secrets: delete it when you no longer need it.", nil)
+	}
+	if r.Start == nil || len(r.Stops) == 0 {
+		return all
+	}
+
 	last := r.Stops[len(r.Stops)-1]
 	if omitted := last.Data.NotComparedLine(); omitted != "" {
 		add("upgrade-not-compared", reports.StatementSummary, omitted, nil)

@@ -23,6 +23,8 @@ type Tokens struct {
 	// Accepted counts the nodes that accept their old token.
 	Accepted int       `json:"accepted"`
 	Refused  []Refusal `json:"refused,omitempty"`
+	// Untried are the nodes whose answers show neither.
+	Untried []string `json:"untried,omitempty"`
 	// Expired is true if a token had reached the end of its lifetime, so that its refusal says nothing.
 	Expired bool `json:"expired,omitempty"`
 }
@@ -76,12 +78,15 @@ func tryTokens(ctx context.Context, held map[*fixtures.Target]heldToken, running
 		switch answer := answerToToken(ctx, node, old.token); {
 		case answer == accepted:
 			found.Accepted++
-		case answer == undecided: // the check of the APIs reports that
+		case answer == undecided:
+			found.Untried = append(found.Untried, node.HTTP)
 		case time.Now().After(old.validUntil):
 			found.Expired = true
 		case answerToToken(ctx, node, wire.Token(logIn(ctx, node).AccessToken)) == accepted: // otherwise the account is the cause
 			version := members.Version(ctx, node.HTTPOptions())
 			found.Refused = append(found.Refused, Refusal{Node: node.HTTP, Property: facts.TokenSecretProperty(version)})
+		default:
+			found.Untried = append(found.Untried, node.HTTP)
 		}
 	}
 	return found
@@ -151,6 +156,8 @@ func examineTokens(_ *Record, s Stop) invariant.Result {
 		}
 		remedy := "Give every node the old secret and restart it, or restart all applications. Older clients do not log in again by themselves."
 		return failure("other-secret", append(lines, remedy))
+	case len(t.Untried) > 0 && (t.Accepted > 0 || t.Expired):
+		return result(reports.Inconclusive, "unread", "the token from before the upgrade could not be tried at %s", some(t.Untried))
 	case t.Expired:
 		return result(reports.Inapplicable, "no-data", "the token from before the upgrade has expired, so clients have logged in again")
 	case t.Accepted == 0:

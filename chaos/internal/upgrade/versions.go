@@ -2,6 +2,7 @@ package upgrade
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -31,6 +32,9 @@ func examineVersions(r *Record, s Stop) invariant.Result {
 		return result(reports.Inconclusive, "not-exercised", "the rehearsal ended after %d of %d steps", len(r.Stops), r.Start.Steps)
 	case !isRehearsal && slices.ContainsFunc(s.Nodes, func(n Node) bool { return n.Version == "" }):
 		return unreadBecause(reports.ObstacleNoAdministrator, "not all nodes report their version; Nacos 3 may need --user for that: "+found)
+	case upgraded == len(s.Nodes) && len(s.Nodes) < len(r.Start.Nodes):
+		return unreadBecause("", fmt.Sprintf("the cluster had %d members, and the nodes no longer show all of them; name all in --target: %s",
+			len(r.Start.Nodes), found))
 	case upgraded == len(s.Nodes):
 		return passed
 	case upgraded > 0:

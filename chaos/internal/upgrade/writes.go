@@ -26,7 +26,7 @@ func (r *runner) tryWritesOnce(ctx context.Context) []seed.ClientAPI {
 	data := r.observer.before
 	found := r.workload.TryWrites(ctx, workload.Sizes{Content: data.LargestContent, DataID: data.LongestDataID(), Metadata: data.LargestMetadata()})
 	// Without quotas, the run has no reason to write in a namespace of the user.
-	if readSettings(ctx, r.Nodes).enforceQuotas() {
+	if r.workload.ReasonAgainstConfigs == "" && readSettings(ctx, r.Nodes).enforceQuotas() {
 		for _, place := range data.FullestQuotas(mostQuotas) {
 			found = append(found, r.workload.TryQuota(ctx, place)...)
 		}

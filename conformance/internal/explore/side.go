@@ -50,6 +50,9 @@ func (side *side) harmOf(step sequence.Step) string {
 	if reason := side.Forbidden[string(harm.WriteOf(request))]; reason != "" {
 		return reason
 	}
+	if reason := side.Forbidden[string(harm.ManyConfigs)]; reason != "" && step.Operation().ChangesConfig() {
+		return reason
+	}
 	isDeregistration := request.Method == http.MethodDelete && request.Item == api.InstanceItem || step.Do == "deregister-persistent"
 	switch {
 	case side.Target.Cluster == nil || side.IsDisposable:

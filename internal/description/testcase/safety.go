@@ -67,6 +67,9 @@ func (d *Deployment) HarmOf(step Step) string {
 	if reason := d.Forbidden[string(harm.ManyServices)]; reason != "" && r.Area.Name == description.NamingArea {
 		return reason
 	}
+	if reason := d.Forbidden[string(harm.ManyConfigs)]; reason != "" && r.Area.Name == description.ConfigArea {
+		return reason
+	}
 
 	if overHTTP := d.Line.Steps[r.Name]; r.API == description.GRPC && overHTTP != nil {
 		r = overHTTP

@@ -31,6 +31,8 @@ type Deployment struct {
 	Rate int
 	// IsFrozen says that changes were frozen, so that what clients have done is a loss too.
 	IsFrozen bool
+	// Began is when the reading of the first snapshot began. Without it, a new configuration of any age counts as published meanwhile.
+	Began Moment
 }
 
 // InUse compares two snapshots of one deployment, whose clients went on between them. It excuses what they have published, and the
@@ -48,7 +50,10 @@ func InUse(ctx context.Context, before, after snapshot.Snapshot, deployment Depl
 	histories := c.readHistories(ctx, deployment)
 	c.omitMigrated(histories)
 
-	return c.decide(c.evidence(c.usage(histories, deployment.IsFrozen)))
+	u := c.usage(histories, deployment.IsFrozen)
+	u.broughtBack = c.readAges(ctx, deployment)
+
+	return c.decide(c.evidence(u))
 }
 
 // Nodes returns how the node at an address differs from the first node of its cluster. Each node removes empty services and runs health

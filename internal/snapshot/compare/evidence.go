@@ -50,6 +50,8 @@ type usage struct {
 	// histories has the configurations that differ. now has all items of the second snapshot.
 	histories map[snapshot.Key]history
 	now       snapshot.Items
+	// broughtBack has the new configurations and betas that are older than the first snapshot.
+	broughtBack map[snapshot.Key]bool
 	// furtherAdministrators has the administrators of the second snapshot, if the first snapshot already had one.
 	furtherAdministrators map[string]bool
 

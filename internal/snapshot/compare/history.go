@@ -46,7 +46,7 @@ func (h history) remark() string {
 func (c *comparison) readHistories(ctx context.Context, deployment Deployment) map[snapshot.Key]history {
 	const mostDeletions = 100 // they are losses in any case
 
-	r := historyReader{Client: client.New(deployment.Node, deployment.Rate), old: c.before.ConfigsByKey()}
+	r := historyReader{Client: client.New(deployment.Node, deployment.Rate), configs: c.before.ConfigsByKey()}
 	defer r.Close()
 	_ = r.ChooseVersion(ctx) // without an answer, no history is found
 
@@ -91,14 +91,16 @@ func (c *comparison) omitMigrated(histories map[snapshot.Key]history) {
 // historyReader finds the change that has replaced a content.
 type historyReader struct {
 	*client.Client
-	old map[snapshot.Key]seed.Config
+	configs map[snapshot.Key]seed.Config
 }
 
 // revision is an entry in the history of a configuration. An update or a deletion has the content that it replaced.
 type revision struct {
 	ID                     wire.Text
 	OpType, SrcIP, SrcUser string
-	Content                string
+	Content, PublishType   string
+	// LastModifiedTime is the time of the revision in v1, and ModifyTime in v3.
+	LastModifiedTime, ModifyTime wire.Text
 }
 
 func (r revision) author() string {
@@ -138,19 +140,31 @@ func excusesNothing(error) {}
 func (r revision) check() error { return client.Require(r.Content != "", "a content") }
 
 func (r historyReader) idOf(key snapshot.Key) api.Config {
-	return api.Config{Namespace: r.Tenant(key.Namespace), Group: r.old[key].Group, DataID: r.old[key].DataID}
+	return api.Config{Namespace: r.Tenant(key.Namespace), Group: r.configs[key].Group, DataID: r.configs[key].DataID}
+}
+
+// migratingUser is the author of the move to the default namespace of Nacos 3.
+const migratingUser = "nacos_namespace_migrate"
+
+// list returns the first page of a history, with the newest revision first.
+func (r historyReader) list(ctx context.Context, key snapshot.Key) (_ []revision, isListed bool) {
+	page, isListed := client.Read(ctx, r.Client, r.API.ListHistory(r.idOf(key)), client.Page[revision].Check).Get(excusesNothing)
+	isCounted := func(count *int) bool { return count != nil && *count > 0 }
+	lacksRevisions := len(page.PageItems) == 0 && (isCounted(page.Count) || isCounted(page.TotalCount))
+
+	return page.PageItems, isListed && !lacksRevisions
 }
 
 // replacement returns the newest revision that has replaced the earlier content, or nil. isMigrated is as in history.
 func (r historyReader) replacement(ctx context.Context, key snapshot.Key) (found *revision, isMigrated bool) {
 	listing := r.API.ListHistory(r.idOf(key))
-	revisions, isListed := client.Read(ctx, r.Client, listing, client.Page[revision].Check).Get(excusesNothing)
+	revisions, isListed := r.list(ctx, key)
 	if !isListed {
 		return nil, false
 	}
 
-	for _, each := range revisions.PageItems {
-		if each.SrcUser == "nacos_namespace_migrate" && r.IsV3() {
+	for _, each := range revisions {
+		if each.SrcUser == migratingUser && r.IsV3() {
 			isMigrated = true
 		}
 		if strings.TrimSpace(each.OpType) == "I" { // an insertion replaces nothing
@@ -163,7 +177,7 @@ func (r historyReader) replacement(ctx context.Context, key snapshot.Key) (found
 		each.Content = whole.Content
 		each.SrcUser = cmp.Or(whole.SrcUser, each.SrcUser)
 		each.SrcIP = cmp.Or(whole.SrcIP, each.SrcIP)
-		if isFound && snapshot.Hash(each.Content) == snapshot.ContentHash(r.old[key]) {
+		if isFound && snapshot.Hash(each.Content) == snapshot.ContentHash(r.configs[key]) {
 			return &each, isMigrated
 		}
 	}

@@ -24,6 +24,8 @@ const (
 	NewAdministrator Reason = "new-administrator"
 	// AddedWhileFrozen is for a new item that no client makes by running. An old backup or the files of one node can bring it back.
 	AddedWhileFrozen Reason = "added-while-frozen"
+	// BroughtBack is for a new configuration or beta that was created before the first snapshot, which lacks it.
+	BroughtBack Reason = "brought-back"
 	// PublishedWhileFrozen is for a publication that would otherwise be excused.
 	PublishedWhileFrozen Reason = "published-while-frozen"
 )
@@ -69,7 +71,7 @@ func (r Reason) isExcuse() bool { return excuses[r] != "" }
 
 // isOfNewItem reports whether the first snapshot lacks the item.
 func (r Reason) isOfNewItem() bool {
-	return r == Added || r == NewAdministrator || r == AddedWhileFrozen
+	return r == Added || r == NewAdministrator || r == AddedWhileFrozen || r == BroughtBack
 }
 
 // reasonFor is the one place that decides about a difference.
@@ -97,6 +99,8 @@ func (e evidence) reasonForNew(d difference) Reason {
 		return NewAdministrator
 	case e.usage.isFrozen && slices.Contains(madeByPeople, d.Kind):
 		return AddedWhileFrozen
+	case e.usage.broughtBack[d.Key]:
+		return BroughtBack
 	}
 
 	return Added
@@ -174,6 +178,9 @@ func (e evidence) describe(d difference, reason Reason) Change {
 	case AddedWhileFrozen:
 		c.How = snapshot.Changed
 		c.Detail = "it is new, although changes were frozen"
+	case BroughtBack:
+		c.How = snapshot.Changed
+		c.Detail = "it is new, but older than this run: an old backup has probably brought it back"
 	case PublishedWhileFrozen:
 		publication := Republished
 		if d.Kind == snapshot.Beta {

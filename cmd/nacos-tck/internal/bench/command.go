@@ -29,6 +29,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -149,6 +150,7 @@ func (f *benchFlags) register(c *cobra.Command) {
 			"largest `number` of requests that wait for an answer at a rate; default: that of the scenario, or 64")
 		flags.BoolVar(&f.OneNode, "one-node", false, "connect all clients to the first node of a cluster")
 		f.registerCommon(flags)
+		f.registerDisposable(flags)
 		flags.StringVar(&f.API, "api", "", "`version` of the HTTP API (v1, v2, v3); default: v3 if the server has it, otherwise v1")
 		flags.Uint64Var(&f.Seed, "seed", 0, "`number` that gives the same requests in the same order again; default: random, and 1 with --part")
 	})
@@ -182,6 +184,18 @@ func (f *benchFlags) registerCommon(flags *pflag.FlagSet) {
 	flags.DurationVar(&f.Timeout, "timeout", 0, "longest `time` for a request; default: that of the scenario, or 10s")
 }
 
+// registerDisposable is for the commands that lack the flags of registerOverload.
+func (f *benchFlags) registerDisposable(flags *pflag.FlagSet) {
+	flags.BoolVar(&f.target.Disposable, "disposable", false, "publish even where a restart of a cluster with embedded storage could then hide its configurations")
+}
+
+// allowHarm gives the command a context with what --disposable allows.
+func (f *benchFlags) allowHarm(c *cobra.Command) {
+	if f.target.Disposable {
+		c.SetContext(harm.AllowManyConfigs(c.Context()))
+	}
+}
+
 func (f *benchFlags) run(c *cobra.Command, name string) error {
 	if err := cmp.Or(f.target.Complete(), f.checkPods(c)); err != nil {
 		return err
@@ -200,6 +214,8 @@ func (f *benchFlags) run(c *cobra.Command, name string) error {
 }
 
 func (f *benchFlags) runScenario(c *cobra.Command, s *scenario.Scenario) error {
+	f.allowHarm(c)
+
 	part, err := f.PlanPart()
 	if err != nil {
 		return err

@@ -43,7 +43,9 @@ Without --nacosServerAddr, the load goes to a reference server in a separate pro
 			}
 			f.again = f.target.Command(c.CommandPath())
 			c.Flags().Visit(func(flag *pflag.Flag) {
-				if flag.Name != "out" && flag.Name != "yes" && !f.target.Has(flag) {
+				if flag.Name == "disposable" {
+					f.again += " --disposable=" + flag.Value.String()
+				} else if flag.Name != "out" && flag.Name != "yes" && !f.target.Has(flag) {
 					f.again += " --" + flag.Name + " " + plaintext.ShellWord(flag.Value.String())
 				}
 			})
@@ -54,6 +56,7 @@ Without --nacosServerAddr, the load goes to a reference server in a separate pro
 	f.target.Register(c)
 	c.Flags().StringVar(&f.out, "out", "", "write the results to a `directory`, as nacos-tck bench does")
 	f.registerCommon(c.Flags())
+	f.registerDisposable(c.Flags())
 	return c
 }
 

@@ -48,6 +48,8 @@ An API or an operation that only the second server lacks makes it worse, unless 
   nacos-tck bench pair --a 'old/nacos-tck serve --port {port}' --b 'new/nacos-tck serve --port {port}'`,
 		Args: optionalScenario,
 		RunE: func(c *cobra.Command, args []string) (err error) {
+			f.allowHarm(c)
+
 			if most != "" {
 				if f.most, err = benchdiff.ParseMax(most); err != nil {
 					return err
@@ -93,6 +95,7 @@ An API or an operation that only the second server lacks makes it worse, unless 
 	c.Flags().StringVar(&f.out, "out", "", "write report.html, comparison.json, summary.md, junit.xml and the output of the servers to a `directory`")
 	f.registerThresholds(c.Flags())
 	f.registerCommon(c.Flags())
+	f.registerDisposable(c.Flags())
 	f.target.Register(c)
 	return c
 }

@@ -100,7 +100,7 @@ func (f *Flags) Options(kind reports.RunKind, command string, scenarios []scenar
 	selection, err := f.selection.Options()
 	selection.Seed = cmp.Or(uint64(f.seed), selection.Seed)
 	return chaos.Options{
-		Options: selection, Scenarios: scenarios, Wait: wait, SDK: nacossdk.SDK{},
+		Options: selection, Scenarios: scenarios, Wait: wait, SDK: nacossdk.SDK{}, Disposable: f.Target.Disposable,
 		Header: reports.Header{Kind: kind, Tool: cli.ThisTool(), Mode: "real-time", Command: command, Environment: reports.ThisEnvironment()},
 	}, cmp.Or(err, f.Target.Complete())
 }

@@ -11,12 +11,14 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
 // announceWrites says what the run will do to the servers of the user, and asks on a terminal.
 func (r *Run) announceWrites(c *cobra.Command, nodes []*fixtures.Target) error {
 	f := footprint{nodes: len(nodes), hasChecks: !r.NoConformance}
+	f.sparesConfigs = !r.Disposable && harm.RiskOfManyConfigsBeforeRestart(c.Context(), fixtures.HTTPOptionsOf(nodes)) != nil
 	for _, node := range nodes {
 		changes, _ := undo.LeftBehind(node.Name) // the removal reports a journal that cannot be read
 		f.leftovers += len(changes)

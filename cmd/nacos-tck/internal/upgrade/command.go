@@ -17,7 +17,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -36,7 +35,7 @@ func New() *cobra.Command {
 your data before and after. It also runs HTTP and gRPC clients, and the conformance checks before and after. These create
 configurations, services, namespaces, users, roles and permissions with unique names, which are removed at the end.
 
-With --target, COMMAND upgrades your deployment. Without a command, you upgrade it by hand and then press Enter. The run first
+With --target, COMMAND upgrades your deployment, or else you do, and press Enter. The run first saves your data in a private file. It
 says what it will write, and asks on a terminal; --read-only writes nothing. Ctrl-C ends COMMAND. If nacos-tck fails, COMMAND goes on.
 
 With --from and --to, nacos-tck rehearses the upgrade on a cluster that it starts, and writes a runbook to --out.
@@ -79,6 +78,7 @@ func (f *upgradeFlags) registerModes(c *cobra.Command) {
 	})
 	f.Target.AddGroup(c, "Watching your upgrade", func(flags *pflag.FlagSet) {
 		flags.BoolVar(&r.ReadOnly, "read-only", false, "write nothing to --target: no test data, no users, roles or permissions")
+		flags.BoolVar(&r.Disposable, "disposable", false, "also publish on a cluster with embedded storage, whose restarts can then hide your configurations")
 		flags.BoolVar(&r.Yes, "yes", false, "do not ask on a terminal before the first write, or an upgrade with known problems")
 		flags.IntVar(&r.Rate, "read-rate", capture.DefaultRate,
 			"most `requests` per second to each node of --target for your data; 0 for no limit")
@@ -117,7 +117,6 @@ func (f *upgradeFlags) upgrade(c *cobra.Command, command []string) error {
 	if err != nil {
 		return err
 	}
-	o.Snapshot = runbook.SnapshotBeside(f.Out)
 	run.Spec = f.Target.Spec // with the secrets of the environment, to hide them
 
 	if run.Spec.IsOwned() {
@@ -125,6 +124,9 @@ func (f *upgradeFlags) upgrade(c *cobra.Command, command []string) error {
 		f.SaveMore = run.rehearsal.SaveRunbook
 		run.rehearsal.SayDifferences()
 	} else {
+		if o.SnapshotDir, err = snapshotDir(f.Out); err != nil {
+			return exit.Usage("%w", err)
+		}
 		f.IsUnrepeatable = true
 		f.BeforeWrites = func(nodes []*fixtures.Target) error { return run.announceWrites(c, nodes) }
 	}

@@ -10,6 +10,8 @@ type footprint struct {
 	nodes int
 	// hasChecks is true if the conformance checks run at each node, before and after the upgrade.
 	hasChecks bool
+	// sparesConfigs is true if the run publishes nothing, because that could harm the cluster.
+	sparesConfigs bool
 	// leftovers counts the changes of killed runs, which this run undoes first.
 	leftovers int
 }
@@ -64,14 +66,22 @@ func (f footprint) text(server string) string {
 		server = fmt.Sprintf("the %d nodes of the cluster at %s", f.nodes, server)
 	}
 	line("This run writes to %s. With --read-only, it writes nothing.", server)
-	line("  It creates  configurations, services, instances, namespaces, users, roles and permissions, all with names of its own,")
+	kinds := "services, instances, namespaces, users, roles and permissions"
+	if !f.sparesConfigs {
+		kinds = "configurations, " + kinds
+	}
+	line("  It creates  %s, all with names of its own,", kinds)
 	line("              and removes them at the end. At one time: up to %s and %d services.", countUsers(c.users), c.services)
 	if f.leftovers > 0 {
 		line("  It undoes   the changes that an earlier run has left there (%d).", f.leftovers)
 	}
-	line("  What stays  up to %d rows of configuration history, and up to %d more for each minute of your upgrade,",
-		c.historyRows, rowsPerPublisher*f.publishers())
-	line("              for 30 days by default; up to %d rows in the tables of quotas, for good.", c.quotaRows)
+	if f.sparesConfigs {
+		line("  It omits    publications: with embedded storage, a restart could then hide your configurations (--disposable).")
+	} else {
+		line("  What stays  up to %d rows of configuration history, and up to %d more for each minute of your upgrade,",
+			c.historyRows, rowsPerPublisher*f.publishers())
+		line("              for 30 days by default; up to %d rows in the tables of quotas, for good.", c.quotaRows)
+	}
 	line("  You wait    up to about %d min before the upgrade, and %d min after it. Busy machines can take three times as long,",
 		c.minutesBefore, c.minutesAfter)
 	line("              and much data takes longer to read (--read-rate).")

@@ -26,7 +26,7 @@ type Request struct {
 	From, To, Snapshot, Home                     string
 	Via                                          []string
 	Rollback, ReadOnly, PersistentWrites, Freeze bool
-	NoConformance, NoRepair, Yes                 bool
+	NoConformance, NoRepair, Yes, Disposable     bool
 	// WritesFiles is true with --out.
 	WritesFiles bool
 	Rate        int
@@ -83,6 +83,8 @@ func (r Request) checkWatching(s target.Spec) error {
 		return exit.Usage("--no-repair: expected a rehearsal, found --target: a watched upgrade repairs nothing")
 	case r.ReadOnly && r.PersistentWrites:
 		return exit.Usage("expected --read-only or --persistent-writes, found both")
+	case r.ReadOnly && r.Disposable:
+		return exit.Usage("expected --read-only or --disposable, found both")
 	case len(r.Command) == 0:
 		return nil
 	}
@@ -139,6 +141,7 @@ func (r *Run) Prepare(ctx context.Context, o *chaos.Options, servers *target.Ser
 	}
 	o.To = r.To
 	o.ReadOnly = r.ReadOnly
+	o.Disposable = r.Disposable
 	o.Rate = r.Rate
 	o.Header.CommandEnd = r.commandEnd()
 	o.Upgrade = func(ctx context.Context, answers func(int) bool) error {

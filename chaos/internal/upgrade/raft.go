@@ -1,0 +1,136 @@
+package upgrade
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// storageGroup is the Raft group of the embedded storage.
+const storageGroup = "nacos_config"
+
+// workingGroups counts for each Raft group the members that are up, and show it with a leader and without an error.
+type workingGroups map[string]int
+
+func workingIn(listed []api.Member) workingGroups {
+	type seat struct{ group, member string }
+	counted := map[seat]bool{}
+	working := workingGroups{}
+	for _, m := range listed {
+		for name, group := range m.RaftGroups {
+			works := m.State == "UP" && group.Leader != "" && group.ErrMsg == ""
+			if works && !counted[seat{name, m.Address}] {
+				counted[seat{name, m.Address}] = true
+				working[name]++
+			}
+		}
+	}
+	return working
+}
+
+func (o *Observer) readGroups(ctx context.Context) (Groups, workingGroups) {
+	var listed []api.Member
+	for _, node := range o.Addresses() {
+		listed = append(listed, members.List(ctx, node)...)
+	}
+
+	hasGroups := func(m api.Member) bool { return len(m.RaftGroups) > 0 }
+	groups := Groups{Shown: slices.ContainsFunc(listed, hasGroups), Stopped: members.StoppedGroupsIn(listed)}
+	if len(listed) == 0 {
+		version := members.Version(ctx, o.Addresses()[0])
+		groups.AreHidden = release.Compare(version, "1.4.0") >= 0 && facts.HasRaftLog(version, len(o.nodes) > 1)
+	}
+	return groups, workingIn(listed)
+}
+
+// Groups allows for an election.
+func (o *Observer) Groups(ctx context.Context) (groups Groups) {
+	const electionTime = 30 * time.Second
+	poll.Until(ctx, electionTime, time.Second, func() bool {
+		var working workingGroups
+		groups, working = o.readGroups(ctx)
+		groups.Unseen = o.unseenGroups(ctx, working)
+
+		// A member list does not come back by waiting.
+		return len(groups.stoppedSince(o.stopped)) == 0 && (len(groups.Unseen) == 0 || groups.AreHidden)
+	})
+	return groups
+}
+
+// unseenGroups returns the groups that fewer members show as working than before, although the servers must still have them.
+func (o *Observer) unseenGroups(ctx context.Context, now workingGroups) []string {
+	fewer := slices.DeleteFunc(slices.Sorted(maps.Keys(o.working)), func(name string) bool { return now[name] >= o.working[name] })
+	if len(fewer) == 0 {
+		return nil
+	}
+
+	state := members.State(ctx, o.Addresses()[0])
+	return slices.DeleteFunc(fewer, func(name string) bool { return now[name] == 0 && rightlyLacks(state, name, len(o.nodes) > 1) })
+}
+
+// rightlyLacks reports whether the state of a node shows that it has no such group: it has got an older release, or an external database.
+func rightlyLacks(state map[string]any, group string, isCluster bool) bool {
+	if group == storageGroup {
+		platform, _ := state["datasource_platform"].(string)
+		return platform != "" && !strings.EqualFold(platform, "derby")
+	}
+
+	version, _ := state["version"].(string)
+	b, err := behaviour.ForLine(behaviour.Line(fixtures.LineOf(version)))
+	if err != nil || version == "" {
+		return false
+	}
+
+	groups := b.Operations.RaftGroups
+	if isCluster || members.StartMode(state) != members.StandaloneMode {
+		groups += "," + b.Raft.ClusterGroups
+	}
+	return !slices.Contains(strings.Split(groups, ","), group)
+}
+
+// stoppedSince returns the names of the groups that do not work, and did earlier.
+func (g Groups) stoppedSince(earlier map[string]string) []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(g.Stopped)), func(name string) bool { return earlier[name] != "" })
+}
+
+func examineGroups(r *Record, s Stop) invariant.Result {
+	before := r.Start.Groups.Stopped
+	if names := s.Groups.stoppedSince(before); len(names) > 0 {
+		problem := s.Groups.Stopped[names[0]]
+		lines := []string{"the Raft group " + names[0] + " " + problem}
+		isSuspect := func(n Node) bool { return facts.IsUnreadableRaftLog(n.Version, problem) }
+		return failure("stopped", append(lines, explainRaftLogs(s.Nodes, isSuspect)...))
+	}
+
+	unseen := s.Groups.Unseen
+	if r.Cleaned != nil {
+		if names := r.Cleaned.stoppedSince(before); len(names) > 0 {
+			return result(reports.Fail, "stopped", "after the clean-up, the Raft group %s %s", names[0], r.Cleaned.Stopped[names[0]])
+		}
+		unseen = slices.Concat(unseen, r.Cleaned.Unseen)
+	}
+
+	switch {
+	case s.Groups.AreHidden:
+		return unreadBecause(reports.ObstacleNoAdministrator, "no node shows its Raft groups; name an administrator with --user")
+	case len(unseen) > 0:
+		return unreadBecause("", "these Raft groups worked before, and not all members show that they still do: "+some(unseen))
+	case s.Groups.Shown:
+		return passed
+	case r.Start.Groups.Shown:
+		return unreadBecause(reports.ObstacleNoAdministrator, "no node shows its Raft groups any more; Nacos 3 needs an administrator for that (--user)")
+	}
+	return result(reports.Inapplicable, "no-data", "the nodes do not show Raft groups")
+}
