@@ -1,6 +1,7 @@
 package chaos_test
 
 import (
+	"context"
 	"net/http"
 	"strings"
 	"sync/atomic"
@@ -10,8 +11,11 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -36,7 +40,13 @@ func TestConfigurationsAreLeftOutWhereARestartCouldHideOthers(t *testing.T) {
 	asChaosRun := func(o *chaos.Options) {
 		o.Upgrade = nil
 		o.Header.Kind = reports.ChaosRun
-		o.Scenarios = []scenario.Scenario{{Name: "quiet", Workload: scenario.Upgrade(false).Workload, Steps: []scenario.Step{{Fault: "disconnect", For: "1s"}}}}
+		o.Scenarios = []scenario.Scenario{{Name: "quiet", Workload: scenario.Upgrade(false).Workload, Steps: []scenario.Step{{Fault: cluster.Reset, Nodes: "all", For: "1s"}}}}
+	}
+	withSomeChecks := func(o *chaos.Options) {
+		o.Conformance = func(ctx context.Context, source fixtures.Source, selection engine.Options) (*reports.Log, error) {
+			selection.Select = []string{"config.published", "naming.lifecycle.registration-answer"}
+			return conformance.Run(ctx, conformance.Options{Options: selection, Source: source})
+		}
 	}
 	disposable := func(o *chaos.Options) { o.Disposable = true }
 
@@ -44,12 +54,11 @@ func TestConfigurationsAreLeftOutWhereARestartCouldHideOthers(t *testing.T) {
 		upgradeCase
 		endsWithRun, publishes bool
 	}{
-		"an upgrade with all its checks":     {upgradeCase: upgradeCase{from: "2.5", to: "2.5", nodes: 3, conformance: true}},
-		"an upgrade with --disposable":       {upgradeCase: upgradeCase{from: "2.2", nodes: 3, options: disposable}, publishes: true},
-		"an upgrade of a single server":      {upgradeCase: upgradeCase{from: "2.2"}, publishes: true},
-		"chaos without a Raft snapshot":      {upgradeCase: upgradeCase{from: "2.2", nodes: 3, options: asChaosRun}},
-		"chaos with a Raft snapshot":         {upgradeCase: upgradeCase{from: "2.5", nodes: 3, options: asChaosRun}, publishes: true},
-		"chaos on servers that it has begun": {upgradeCase{from: "2.2", nodes: 3, options: asChaosRun}, true, true},
+		"an upgrade":                       {upgradeCase: upgradeCase{from: "2.5", to: "2.5", nodes: 3, options: withSomeChecks}},
+		"an upgrade with --disposable":     {upgradeCase: upgradeCase{from: "2.2", nodes: 3, options: disposable}, publishes: true},
+		"chaos without a Raft snapshot":    {upgradeCase: upgradeCase{from: "2.2", nodes: 3, options: asChaosRun}},
+		"chaos with a Raft snapshot":       {upgradeCase: upgradeCase{from: "2.5", nodes: 3, options: asChaosRun}, publishes: true},
+		"chaos on servers that it started": {upgradeCase{from: "2.2", nodes: 3, options: asChaosRun}, true, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

@@ -67,7 +67,7 @@ func TestANewConfigurationMustNotBeOlderThanTheRun(t *testing.T) {
 		}
 	}
 	withoutClock := func(_ *http.Request, a *reply) {
-		a.header["Date"] = nil
+		a.header.Set("Date", "")
 		a.body = strings.ReplaceAll(a.body, "lastRefTime", "other")
 	}
 	skewed := func(by time.Duration) []refserver.Option {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -33,6 +34,7 @@ func WritingConfigs(suite engine.Suite[*fixtures.Target], prefixes ...string) en
 	for i := range suite.Scenarios {
 		if s := &suite.Scenarios[i]; writes(s.ID) {
 			s.Waiting = 3 * time.Minute
+			s.Writes = append(slices.Clip(s.Writes), string(harm.ManyConfigs)) // the rehearsal misses payloads that are sent as text
 		}
 	}
 	for i := range suite.Checks {

@@ -3,12 +3,20 @@ package matrix
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
+
+// sparesConfigs is true for a check that shows that its run has published nothing, to protect the cluster.
+func sparesConfigs(c reports.CheckResult) bool {
+	return c.Code == engine.NotHarmless && (c.Requirement == "chaos.configurations" || c.Requirement == "config.published")
+}
 
 // missingRaftSnapshots returns a sentence for each way in which a command that has written to a cluster with embedded storage has
 // not kept its word. before has the newest Raft snapshot of each node when the command began.
@@ -18,6 +26,8 @@ func missingRaftSnapshots(ctx context.Context, d Deployment, before []string, o 
 	claims := says(harm.Compacted.Sentence()) || says(harm.Requested.Sentence())
 	isCompactable := harm.Examine(ctx, fixtures.HTTPOptionsOf(d.Nodes())).IsCompactable()
 	switch {
+	case !warns && !claims && o.Report != nil && slices.ContainsFunc(o.Report.Checks, sparesConfigs):
+		return nil
 	case !isCompactable && warns:
 		return nil
 	case !isCompactable:
