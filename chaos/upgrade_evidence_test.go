@@ -223,14 +223,10 @@ func omissionsIn(bad, good answers) (all []omission) {
 }
 
 func omissionsOfAnswer(reads ...string) (all []omission) {
-	for _, replacement := range []reply{
-		{}, {status: http.StatusNotFound}, {status: http.StatusForbidden}, {status: http.StatusInternalServerError},
-		{status: http.StatusOK, body: "{}"},
-	} {
-		name := fmt.Sprintf("status %d and the body %q", replacement.status, replacement.body)
-		all = append(all, omission{name: name, reads: reads, apply: func(a *reply) { *a = replacement }})
+	for _, status := range []int{0, http.StatusNotFound, http.StatusForbidden, http.StatusInternalServerError} {
+		all = append(all, omission{name: fmt.Sprint("only the status ", status), reads: reads, apply: func(a *reply) { *a = reply{status: status} }})
 	}
-	return all
+	return append(all, omission{name: "an empty object", reads: reads, apply: func(a *reply) { a.body = "{}" }})
 }
 
 // The steps of a path that are no properties. A path that ends with eachElement leaves its list empty.

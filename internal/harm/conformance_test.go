@@ -1,4 +1,4 @@
-package conformance_test
+package harm_test
 
 import (
 	"context"
