@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -49,6 +50,7 @@ func moveTimes(a *reply, by time.Duration) {
 }
 
 func TestANewConfigurationMustNotBeOlderThanTheRun(t *testing.T) {
+	testenv.Repetitive(t)
 	type change = func(*http.Request, *reply)
 	withoutHistory := func(r *http.Request, a *reply) {
 		if isHistory(r) {

@@ -202,7 +202,7 @@ func omissionsIn(bad, good answers) (all []omission) {
 			continue
 		}
 		telling = append(telling, read)
-		all = append(all, omissionsOfAnswer(read)...)
+		all = append(all, omissionsOfAnswer(good, read)...)
 
 		paths := map[string]bool{}
 		for _, a := range bad[read] {
@@ -217,13 +217,18 @@ func omissionsIn(bad, good answers) (all []omission) {
 	}
 
 	if len(telling) > 1 {
-		all = append(all, omissionsOfAnswer(telling...)...)
+		all = append(all, omissionsOfAnswer(good, telling...)...)
 	}
 	return all
 }
 
-func omissionsOfAnswer(reads ...string) (all []omission) {
+// omissionsOfAnswer leaves out a status that the good upgrade answers too, because that would be other evidence and not less.
+func omissionsOfAnswer(good answers, reads ...string) (all []omission) {
 	for _, status := range []int{0, http.StatusNotFound, http.StatusForbidden, http.StatusInternalServerError} {
+		hasStatus := func(a reply) bool { return a.status == status }
+		if slices.ContainsFunc(reads, func(read string) bool { return slices.ContainsFunc(slices.Collect(maps.Values(good[read])), hasStatus) }) {
+			continue
+		}
 		all = append(all, omission{name: fmt.Sprint("only the status ", status), reads: reads, apply: func(a *reply) { *a = reply{status: status} }})
 	}
 	return append(all, omission{name: "an empty object", reads: reads, apply: func(a *reply) { a.body = "{}" }})
@@ -283,4 +288,25 @@ func remove(value any, path []string) any {
 		}
 	}
 	return value
+}
+
+func TestRaftGroupsThatAreNoLongerShownDoNotPass(t *testing.T) {
+	testenv.Repetitive(t)
+	for name, c := range map[string]struct {
+		nodes int
+		group string
+	}{
+		"a group of naming":          {1, "naming_service_metadata"},
+		"a group of the new release": {1, "naming_persistent_service"},
+		"the group of the storage":   {3, "nacos_config"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			lost := badUpgrade{servers: upgradeCase{from: "2.2", nodes: c.nodes}, shows: func(_ *http.Request, a *reply) {
+				a.body = strings.ReplaceAll(a.body, `"`+c.group+`"`, `"other"`)
+			}}
+			run, _ := lost.run(t, omission{})
+			expectVerdict(t, run, "raft-groups", reports.Inconclusive, "unread")
+		})
+	}
 }

@@ -300,6 +300,9 @@ func examineAccess(_ *Record, s Stop) invariant.Result {
 	if d.Compared[snapshot.Access] == 0 {
 		return result(reports.Inconclusive, "unread", "no request without a login was answered both before and after")
 	}
+	if unread := d.NewlyUnread(); len(unread) > 0 {
+		return unreadBecause(obstacleOf(unread[0]), "not compared: "+snapshot.DescribeUnread(unread[0]))
+	}
 	if len(s.UnansweredReads) > 0 {
 		return result(reports.Inconclusive, "unread", "it is not known whether these reads need a login: %s", some(s.UnansweredReads))
 	}

@@ -99,15 +99,21 @@ func workedBefore(before, now []Endpoint) []Endpoint {
 // servesMetricsByDefault is true for Nacos 2.0, which has the route even if no monitor reads it.
 func (n Node) servesMetricsByDefault() bool { return release.Between(n.Version, "2.0.0", "2.1.0") }
 
-// required returns the endpoints whose failure counts against the upgrade.
-func (o *Observer) required(all []Endpoint) []Endpoint {
+// endpointsInUse returns the endpoints from before the upgrade, without the metrics that the old release serves by default.
+func (o *Observer) endpointsInUse() []Endpoint {
+	return slices.DeleteFunc(slices.Clone(o.endpoints), func(e Endpoint) bool { return e.Name == metricsName && o.hadDefaultMetrics })
+}
+
+// requiredEndpoints reads the endpoints whose failure counts against the upgrade.
+func (o *Observer) requiredEndpoints(ctx context.Context, running []*fixtures.Target) []Endpoint {
+	all := workedBefore(o.endpoints, readEndpoints(ctx, running))
 	if !o.hadDefaultMetrics {
 		return all
 	}
-	return slices.DeleteFunc(slices.Clone(all), func(e Endpoint) bool { return e.Name == metricsName && e.isOff })
+	return slices.DeleteFunc(all, func(e Endpoint) bool { return e.Name == metricsName && e.isOff })
 }
 
-// noLongerRead names the endpoints that have worked before, and that are missing now. Each line adds the node to a route.
+// noLongerRead names the endpoints that have worked before, and that requiredEndpoints has left out. Each line adds the node to a route.
 func noLongerRead(before, now []Endpoint, running []*fixtures.Target) (routes, lines []string) {
 	for _, was := range before {
 		isRunning := slices.ContainsFunc(running, func(t *fixtures.Target) bool { return t.HTTP == was.Node })

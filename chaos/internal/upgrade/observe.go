@@ -174,9 +174,8 @@ func (o *Observer) compare(ctx context.Context) Stop {
 	}
 	after := o.take(ctx, running, false)
 	d := compare.InUse(ctx, o.before, after, compare.Deployment{Node: running[0], Rate: o.options.Rate, IsFrozen: o.freeze, Began: o.began})
-	answered := workedBefore(o.endpoints, readEndpoints(ctx, running))
-	_, unknownEndpoints := noLongerRead(o.endpoints, answered, running)
-	endpoints := o.required(answered)
+	endpoints := o.requiredEndpoints(ctx, running)
+	_, unknownEndpoints := noLongerRead(o.endpointsInUse(), endpoints, running)
 	unreadRoutes, unreadEndpoints := noLongerRead(o.endpoints, endpoints, running)
 	isLostEphemeral := func(c compare.Change) bool { return c.Kind == snapshot.Ephemeral && c.IsLoss() && c.Count > 0 }
 
@@ -192,10 +191,10 @@ func (o *Observer) compare(ctx context.Context) Stop {
 	}
 }
 
-// unansweredReads returns the reads without a login whose result only the first snapshot has.
+// unansweredReads returns the reads without a login that the first snapshot shows as refused, and for which the second has no result.
 func unansweredReads(before, after snapshot.Snapshot) []string {
-	isAnswered := func(read string) bool { return after.About().Anonymous[read] != "" }
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(before.About().Anonymous)), isAnswered)
+	was, is := before.About().Anonymous, after.About().Anonymous
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(was)), func(read string) bool { return was[read] != snapshot.Refused || is[read] != "" })
 }
 
 // stranded returns the services that have lost persistent instances, and that a node still has in its model of 1.x.

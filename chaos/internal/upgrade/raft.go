@@ -8,12 +8,10 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
-	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -48,6 +46,11 @@ func (o *Observer) readGroups(ctx context.Context) (Groups, workingGroups) {
 
 	hasGroups := func(m api.Member) bool { return len(m.RaftGroups) > 0 }
 	groups := Groups{Shown: slices.ContainsFunc(listed, hasGroups), Stopped: members.StoppedGroupsIn(listed)}
+	for _, m := range listed {
+		if members.DoubtfulGroup(m) != "" {
+			groups.Unseen = append(groups.Unseen, m.MissingGroups...)
+		}
+	}
 	if len(listed) == 0 {
 		version := members.Version(ctx, o.Addresses()[0])
 		groups.AreHidden = release.Compare(version, "1.4.0") >= 0 && facts.HasRaftLog(version, len(o.nodes) > 1)
@@ -61,7 +64,7 @@ func (o *Observer) Groups(ctx context.Context) (groups Groups) {
 	poll.Until(ctx, electionTime, time.Second, func() bool {
 		var working workingGroups
 		groups, working = o.readGroups(ctx)
-		groups.Unseen = o.unseenGroups(ctx, working)
+		groups.Unseen = append(groups.Unseen, o.unseenGroups(ctx, working)...)
 
 		// A member list does not come back by waiting.
 		return len(groups.stoppedSince(o.stopped)) == 0 && (len(groups.Unseen) == 0 || groups.AreHidden)
@@ -77,27 +80,18 @@ func (o *Observer) unseenGroups(ctx context.Context, now workingGroups) []string
 	}
 
 	state := members.State(ctx, o.Addresses()[0])
-	return slices.DeleteFunc(fewer, func(name string) bool { return now[name] == 0 && rightlyLacks(state, name, len(o.nodes) > 1) })
+	return slices.DeleteFunc(fewer, func(name string) bool { return now[name] == 0 && rightlyLacks(state, name) })
 }
 
-// rightlyLacks reports whether the state of a node shows that it has no such group: it has got an older release, or an external database.
-func rightlyLacks(state map[string]any, group string, isCluster bool) bool {
+// rightlyLacks reports whether the state of a node shows that it need not have a group: it has got an older release, or an external database.
+func rightlyLacks(state map[string]any, group string) bool {
 	if group == storageGroup {
 		platform, _ := state["datasource_platform"].(string)
 		return platform != "" && !strings.EqualFold(platform, "derby")
 	}
 
 	version, _ := state["version"].(string)
-	b, err := behaviour.ForLine(behaviour.Line(fixtures.LineOf(version)))
-	if err != nil || version == "" {
-		return false
-	}
-
-	groups := b.Operations.RaftGroups
-	if isCluster || members.StartMode(state) != members.StandaloneMode {
-		groups += "," + b.Raft.ClusterGroups
-	}
-	return !slices.Contains(strings.Split(groups, ","), group)
+	return version != "" && !slices.Contains(members.RequiredGroups(version, state), group)
 }
 
 // stoppedSince returns the names of the groups that do not work, and did earlier.
@@ -126,7 +120,8 @@ func examineGroups(r *Record, s Stop) invariant.Result {
 	case s.Groups.AreHidden:
 		return unreadBecause(reports.ObstacleNoAdministrator, "no node shows its Raft groups; name an administrator with --user")
 	case len(unseen) > 0:
-		return unreadBecause("", "these Raft groups worked before, and not all members show that they still do: "+some(unseen))
+		return unreadBecause("", "not all members show that these Raft groups work: "+some(unseen)+
+			"\nA node that starts on a busy machine can fail to report a group that works. Its next restart then shows that group.")
 	case s.Groups.Shown:
 		return passed
 	case r.Start.Groups.Shown:

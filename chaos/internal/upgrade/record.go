@@ -82,7 +82,7 @@ type Groups struct {
 	Stopped map[string]string `json:"stopped,omitempty"`
 	// AreHidden is true if the release has Raft groups, and no node lists its members.
 	AreHidden bool `json:"hidden,omitempty"`
-	// Unseen are the groups that fewer members show as working than before the upgrade.
+	// Unseen are the groups that a member lacks beside its others, or that fewer members show as working than before the upgrade.
 	Unseen []string `json:"unseen,omitempty"`
 }
 
@@ -123,7 +123,7 @@ type Stop struct {
 	UnreadRoutes    []string `json:"unreadRoutes,omitempty"`
 	// UnknownEndpoints are UnreadEndpoints without the metrics that only Nacos 2.0 serves by default.
 	UnknownEndpoints []string `json:"unknownEndpoints,omitempty"`
-	// UnansweredReads are the reads without a login that were allowed or refused before the upgrade, and are neither now.
+	// UnansweredReads are the reads without a login that were refused before the upgrade, and are neither refused nor allowed now.
 	UnansweredReads []string `json:"unansweredReads,omitempty"`
 	// ChangedSettings describes the properties that have other values than before the upgrade.
 	ChangedSettings []string `json:"changedSettings,omitempty"`
