@@ -161,3 +161,27 @@ func TestDoctorWarnsOnlyIfTheServerCannotReadBetas(t *testing.T) {
 	g.Expect(r.code).To(Equal(reports.ExitExpected))
 	g.Expect(r.stdout).To(And(ContainSubstring(`"gray-releases"`), ContainSubstring("2.5.2")))
 }
+
+func TestBenchPublishesNothingWhereARestartCouldHideConfigurations(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		operation string
+		flags     []string
+		isRefused bool
+	}{
+		"publications":                   {operation: "publish-config/http", isRefused: true},
+		"publications with --disposable": {operation: "publish-config/http", flags: []string{"--disposable"}},
+		"queries of instances":           {operation: "query/http"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			g, answers := NewWithT(t), withRaftGroup("nacos_config")
+			answers["/cluster/node/list"] = strings.ReplaceAll(answers["/cluster/node/list"], "2.5.1", "2.5.2")
+			answers["dataId=%2A&group=%2A"] = `{"totalCount":1,"pageItems":[{"dataId":"orders.yaml"}]}`
+
+			r := startFragile(t, answers).run(t, append([]string{"bench", "run", smallScenario(t, c.operation), "--rate", "20"}, c.flags...)...)
+			g.Expect(strings.Contains(r.stderr, "can hide the other configurations")).To(Equal(c.isRefused), r.stderr)
+			g.Expect(r.code == reports.ExitTarget).To(Equal(c.isRefused), r.stderr)
+		})
+	}
+}

@@ -78,7 +78,7 @@ func (f *upgradeFlags) registerModes(c *cobra.Command) {
 	})
 	f.Target.AddGroup(c, "Watching your upgrade", func(flags *pflag.FlagSet) {
 		flags.BoolVar(&r.ReadOnly, "read-only", false, "write nothing to --target: no test data, no users, roles or permissions")
-		flags.BoolVar(&r.Disposable, "disposable", false, "also publish on a cluster with embedded storage, whose restarts can then hide your configurations")
+		flags.BoolVar(&r.Disposable, "disposable", false, "also publish with embedded storage, where a restart can then hide your configurations")
 		flags.BoolVar(&r.Yes, "yes", false, "do not ask on a terminal before the first write, or an upgrade with known problems")
 		flags.IntVar(&r.Rate, "read-rate", capture.DefaultRate,
 			"most `requests` per second to each node of --target for your data; 0 for no limit")
@@ -88,8 +88,7 @@ func (f *upgradeFlags) registerModes(c *cobra.Command) {
 		flags.StringVar(&r.To, "to", "", "new `version`, of the same kind as --from; with --target, the one that all nodes must report at the end")
 		flags.BoolVar(&r.Freeze, "freeze", false, "fail on any change of data, even a publication")
 		flags.BoolVar(&r.NoConformance, "no-conformance", false, "do not run the conformance checks before and after, which take minutes")
-		flags.BoolVar(&r.PersistentWrites, "persistent-writes", false,
-			"also write persistent instances during an upgrade from 1.x, which can stop Raft on all nodes for good")
+		flags.BoolVar(&r.PersistentWrites, "persistent-writes", false, "also write persistent instances on the way from 1.x, which can stop Raft for good")
 	})
 }
 
