@@ -50,6 +50,7 @@ func TestManyConfigsOnEveryDeployment(t *testing.T) {
 	type answers = map[string]string
 
 	cluster := func(groups string, versions ...string) string {
+		groups += " naming_instance_metadata naming_persistent_service naming_persistent_service_v2 naming_service_metadata"
 		return strings.ReplaceAll(members(groups, versions...), `"extendInfo":{`, `"ip":"node","extendInfo":{"raftPort":"7848",`)
 	}
 	page := func(total int, dataID string) string {
@@ -85,7 +86,7 @@ func TestManyConfigsOnEveryDeployment(t *testing.T) {
 		"no administrator":             {answers{list: "403", self: "403", search: "403"}, assumed, assumed},
 		"a gateway refuses all":        {answers{state: "403", list: "403", self: "403", search: "403"}, assumed, assumed},
 
-		"an external database":             {answers{list: cluster("naming_service_metadata", "2.4.3", "2.4.3")}, none, none},
+		"an external database":             {answers{list: cluster("", "2.4.3", "2.4.3")}, none, none},
 		"a database, and no administrator": {answers{state: `{"version":"2.5.1","startup_mode":"cluster","datasource_platform":"mysql"}`, list: "403"}, none, none},
 		"a single server":                  {answers{state: `{"version":"2.4.3","startup_mode":"standalone"}`, list: "403"}, none, none},
 
