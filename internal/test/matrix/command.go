@@ -2,11 +2,13 @@ package matrix
 
 import (
 	_ "embed"
+	"slices"
 	"strings"
 	"time"
 
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/doctor"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
@@ -59,8 +61,10 @@ func ChaosScenario(cell plan.Cell) []byte {
 var namingLoad string
 
 // BenchScenario returns the YAML of the load test. Without an administrator it has no configurations, which bench could not delete.
+// Nor has it on a cluster that gets no Raft snapshot, where bench would refuse them.
 func BenchScenario(cell plan.Cell) []byte {
-	if cell.Authentication == plan.Shipped {
+	getsNoSnapshot := cell.Size == plan.Cluster && cell.Storage == plan.Embedded && !slices.Contains(harm.CompactedReleases, cell.Release)
+	if cell.Authentication == plan.Shipped || getsNoSnapshot {
 		return []byte(namingLoad)
 	}
 	return []byte(namingLoad + "- {send: publish-config, over: grpc}\n- {send: get-config, over: grpc}\n")

@@ -13,9 +13,15 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// sparesConfigs is true for a check that shows that its run has published nothing, to protect the cluster.
-func sparesConfigs(c reports.CheckResult) bool {
-	return c.Code == engine.NotHarmless && (c.Requirement == "chaos.configurations" || c.Requirement == "config.published")
+// sparesConfigs reports whether a run has left checks out to protect the cluster, and has changed no configuration.
+func (o Output) sparesConfigs() bool {
+	isLeftOut := func(c reports.CheckResult) bool { return c.Code == engine.NotHarmless }
+	if o.Report == nil || !slices.ContainsFunc(o.Report.Checks, isLeftOut) {
+		return false
+	}
+
+	isHistory := func(l reports.Leftover) bool { return l.Description == string(undo.ConfigHistory) }
+	return o.Report.Cleanup == nil || !slices.ContainsFunc(o.Report.Cleanup.Expiring, isHistory)
 }
 
 // missingRaftSnapshots returns a sentence for each way in which a command that has written to a cluster with embedded storage has
@@ -26,7 +32,7 @@ func missingRaftSnapshots(ctx context.Context, d Deployment, before []string, o 
 	claims := says(harm.Compacted.Sentence()) || says(harm.Requested.Sentence())
 	isCompactable := harm.Examine(ctx, fixtures.HTTPOptionsOf(d.Nodes())).IsCompactable()
 	switch {
-	case !warns && !claims && o.Report != nil && slices.ContainsFunc(o.Report.Checks, sparesConfigs):
+	case o.sparesConfigs():
 		return nil
 	case !isCompactable && warns:
 		return nil
