@@ -99,6 +99,11 @@ func workedBefore(before, now []Endpoint) []Endpoint {
 // servesMetricsByDefault is true for Nacos 2.0, which has the route even if no monitor reads it.
 func (n Node) servesMetricsByDefault() bool { return release.Between(n.Version, "2.0.0", "2.1.0") }
 
+// endpointsInUse returns the endpoints from before the upgrade, without the metrics that the old release serves by default.
+func (o *Observer) endpointsInUse() []Endpoint {
+	return slices.DeleteFunc(slices.Clone(o.endpoints), func(e Endpoint) bool { return e.Name == metricsName && o.hadDefaultMetrics })
+}
+
 // requiredEndpoints reads the endpoints whose failure counts against the upgrade.
 func (o *Observer) requiredEndpoints(ctx context.Context, running []*fixtures.Target) []Endpoint {
 	all := workedBefore(o.endpoints, readEndpoints(ctx, running))
@@ -126,15 +131,18 @@ func (s Stop) brokenEndpoints() []Endpoint {
 }
 
 func examineMonitoring(_ *Record, s Stop) invariant.Result {
-	if len(s.Endpoints) == 0 {
-		return result(reports.Inapplicable, "no-data", "no route for monitors could be read both before and after")
-	}
 	var lines []string
 	for _, e := range s.brokenEndpoints() {
 		lines = append(lines, fmt.Sprintf("%s at %s: %s", e.Name, e.Node, e.Problem))
 	}
-	if len(lines) > 0 {
+
+	switch {
+	case len(lines) > 0:
 		return failure("closed", lines)
+	case len(s.UnknownEndpoints) > 0:
+		return unreadBecause("", "these routes worked before, and now refuse this machine or have moved: "+some(s.UnknownEndpoints))
+	case len(s.Endpoints) == 0:
+		return result(reports.Inapplicable, "no-data", "no route for monitors could be read both before and after")
 	}
 	return passed
 }
