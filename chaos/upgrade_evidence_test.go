@@ -296,8 +296,8 @@ func TestRaftGroupsThatAreNoLongerShownDoNotPass(t *testing.T) {
 		nodes int
 		group string
 	}{
-		"a group of naming":          {1, "naming_service_metadata"},
-		"a group of the new release": {1, "naming_persistent_service"},
+		"the group of the instances": {1, "naming_persistent_service_v2"},
+		"a group for metadata":       {3, "naming_service_metadata"},
 		"the group of the storage":   {3, "nacos_config"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -308,5 +308,16 @@ func TestRaftGroupsThatAreNoLongerShownDoNotPass(t *testing.T) {
 			run, _ := lost.run(t, omission{})
 			expectVerdict(t, run, "raft-groups", reports.Inconclusive, "unread")
 		})
+	}
+}
+
+func TestASingleServerMayLoseTheReportOfOneGroupInAnUpgrade(t *testing.T) {
+	testenv.Repetitive(t)
+	busy := badUpgrade{servers: upgradeCase{from: "2.2"}, shows: func(_ *http.Request, a *reply) {
+		a.body = strings.ReplaceAll(a.body, `"naming_service_metadata"`, `"other"`)
+	}}
+
+	if run, _ := busy.run(t, omission{}); run.Exit != reports.ExitExpected {
+		t.Errorf("expected a pass, found:\n%s", console(run))
 	}
 }

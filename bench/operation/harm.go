@@ -45,16 +45,13 @@ func (s *Session) risk(ctx context.Context) *harm.Risk {
 	return risk
 }
 
-// fewConfigs is the largest number of configurations whose publication and deletion do not count as harm.ManyConfigs.
-const fewConfigs = 20
-
 // changesManyConfigs reports whether an operation publishes all the time, or prepares many configurations to read them.
 func (s *Session) changesManyConfigs(name string) bool {
 	switch kind, _, _ := strings.Cut(name, "/"); kind {
 	case "publish-config", "publish-gray", "change-config":
 		return true
 	case "get-config", "boot", "boot-and-sync":
-		return s.population.Services > fewConfigs
+		return s.population.Services > harm.FewConfigs
 	}
 	return false
 }

@@ -25,6 +25,9 @@ const ManyServices Write = "many-services"
 // ManyConfigs stands for hundreds of requests for which ChangesConfig is true. Ask RiskOfManyConfigs about it.
 const ManyConfigs Write = "many-configs"
 
+// FewConfigs is the largest number of configurations whose changes do not count as ManyConfigs.
+const FewConfigs = 20
+
 // ChangesConfig reports whether a request publishes, imports or deletes configurations or their gray releases.
 func ChangesConfig(r api.Request) bool {
 	if r.Payload != nil {

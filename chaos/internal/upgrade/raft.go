@@ -47,7 +47,7 @@ func (o *Observer) readGroups(ctx context.Context) (Groups, workingGroups) {
 	hasGroups := func(m api.Member) bool { return len(m.RaftGroups) > 0 }
 	groups := Groups{Shown: slices.ContainsFunc(listed, hasGroups), Stopped: members.StoppedGroupsIn(listed)}
 	for _, m := range listed {
-		if members.DoubtfulGroup(m) != "" {
+		if members.DoubtfulGroups(m) != "" {
 			groups.Unseen = append(groups.Unseen, m.MissingGroups...)
 		}
 	}
@@ -80,6 +80,10 @@ func (o *Observer) unseenGroups(ctx context.Context, now workingGroups) []string
 	}
 
 	state := members.State(ctx, o.Addresses()[0])
+	if members.StartMode(state) == members.StandaloneMode { // its one entry has the groups that are missing, and it may lack others
+		return nil
+	}
+
 	return slices.DeleteFunc(fewer, func(name string) bool { return now[name] == 0 && rightlyLacks(state, name) })
 }
 

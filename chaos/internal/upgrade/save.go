@@ -2,9 +2,6 @@ package upgrade
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
-	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
@@ -12,11 +9,7 @@ import (
 
 // saveSnapshot writes the data from before the upgrade to a private file. It prints the way back at once, because the run may be killed.
 func (r *runner) saveSnapshot() (file string, err error) {
-	saved, err := restore.SaveBackup(r.SnapshotDir, r.observer.before)
-	if err == nil {
-		file = filepath.Join(filepath.Dir(saved), "before-upgrade-"+strings.TrimPrefix(filepath.Base(saved), "replaced-"))
-		err = os.Rename(saved, file)
-	}
+	file, err = restore.SaveBackup(r.SnapshotDir, "before-upgrade", r.observer.before)
 	if err != nil {
 		return "", fmt.Errorf("the upgrade was not started, because your data could not be saved in %s: %w", r.SnapshotDir, err)
 	}

@@ -184,7 +184,7 @@ func describeAttributes(was, is snapshot.Attributes) string {
 	}
 
 	show := func(value string) string { return plaintext.Cut(cmp.Or(value, "the default"), 60) }
-	secrets := []string{"content", "headers", snapshot.CheckPasswordAttribute}
+	secrets := []string{"content", "schema", "headers", "path", "command", snapshot.CheckPasswordAttribute}
 
 	var all []string
 	for _, name := range generic.SortedSet(slices.AppendSeq(slices.Collect(maps.Keys(was)), maps.Keys(is))) {

@@ -71,6 +71,9 @@ func (r *Plan) Apply(ctx context.Context) error {
 	if risk := r.riskOf(ctx, harm.PersistentNaming); risk != nil {
 		return risk
 	}
+	if risk := r.riskOfConfigs(ctx); risk != nil {
+		return risk
+	}
 	if len(r.replaced) > 0 {
 		if err := r.options.SaveBackup(r.backup); err != nil {
 			return fmt.Errorf("%w: %w: make room for it, or make that directory writable", ErrNoBackup, err)

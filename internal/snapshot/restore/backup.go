@@ -29,9 +29,10 @@ func BackupsDir() (string, error) {
 	return filepath.Join(cache, "nacos-tck", "backups"), err
 }
 
-// SaveBackup writes a backup to a new file in a directory, and returns the absolute path of that file once it has read it again.
-func SaveBackup(dir string, backup snapshot.Snapshot) (file string, err error) {
-	if file, err = newPrivateFile(dir, "replaced", ".yaml"); err != nil {
+// SaveBackup writes a backup to a new file in a directory, whose name begins with a prefix. It returns the absolute path of that file
+// once it has read it again.
+func SaveBackup(dir, prefix string, backup snapshot.Snapshot) (file string, err error) {
+	if file, err = newPrivateFile(dir, prefix, ".yaml"); err != nil {
 		return "", err
 	}
 	if err := backup.Save(file); err != nil {

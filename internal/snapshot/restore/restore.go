@@ -200,6 +200,26 @@ func (r *Plan) riskOf(ctx context.Context, write harm.Write) *harm.Risk {
 	return harm.Examine(ctx, fixtures.HTTPOptionsOf(r.nodes)).RiskOf(write)
 }
 
+// riskOfConfigs sends a request that is no GET, so only Apply asks for it.
+func (r *Plan) riskOfConfigs(ctx context.Context) *harm.Risk {
+	count := 0
+	for _, s := range r.Steps {
+		if s.Obstacle == "" && (s.Kind == snapshot.Config || s.Kind == snapshot.Beta) {
+			count++
+		}
+	}
+	if count <= harm.FewConfigs || r.options.IsSimulated {
+		return nil
+	}
+
+	risk := harm.RiskOfManyConfigs(ctx, fixtures.HTTPOptionsOf(r.nodes))
+	if risk != nil {
+		risk.Remedy = "accept that with --disposable, or " + risk.Remedy
+	}
+
+	return risk
+}
+
 // Writes counts the steps without an obstacle.
 func (r *Plan) Writes() (count int) {
 	for _, s := range r.Steps {

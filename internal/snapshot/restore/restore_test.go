@@ -192,7 +192,7 @@ func (d decision) check(t *testing.T) {
 	nodes := start(t, d.line, d.server)
 	var backup snapshot.Snapshot
 	d.options.SaveBackup = func(s snapshot.Snapshot) error {
-		file, err := SaveBackup(t.TempDir(), s)
+		file, err := SaveBackup(t.TempDir(), "replaced", s)
 		g.Expect(err).To(Succeed())
 		backup, err = snapshot.Read(file)
 

@@ -35,7 +35,7 @@ const (
 	// EmptyList also has the total 0.
 	EmptyList = "empty list"
 	// without is followed by the path of the property that the answer leaves out.
-	without = "without "
+	without = "without:"
 )
 
 // Failure is one request that fails each time, on all its pages. The zero value is no failure.

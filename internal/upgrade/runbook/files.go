@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
@@ -53,15 +52,4 @@ func CheckReplaceable(dir string) error {
 	}
 
 	return nil
-}
-
-// SnapshotBeside returns the snapshot of the step whose watched upgrade writes its results to a directory, or "" for another directory.
-func SnapshotBeside(results string) string {
-	number, err := strconv.Atoi(strings.TrimPrefix(results, "step-"))
-	file := hop{number: number}.snapshotFile()
-	if _, statErr := os.Stat(file); err != nil || statErr != nil {
-		return ""
-	}
-
-	return file
 }

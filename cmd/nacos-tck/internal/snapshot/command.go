@@ -11,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 )
@@ -146,7 +147,7 @@ The exit code is 1 if something of A is missing or changed, or the nodes of B di
 
 func newRestore() *cobra.Command {
 	var f snapshotFlags
-	var apply bool
+	var apply, disposable bool
 	c := &cobra.Command{
 		Use:   "restore FILE",
 		Short: "Create the persistent items of a snapshot that a server lacks",
@@ -181,14 +182,20 @@ snapshot or the server did not show all data.`,
 				return exit.Usage("--healthy-instances: expected --catch-up too, because only a catch-up deletes instances")
 			}
 
-			return f.command(c).Restore(c.Context(), args[0], f.servers(), apply)
+			ctx := c.Context()
+			if disposable {
+				ctx = harm.AllowManyConfigs(ctx)
+			}
+
+			return f.command(c).Restore(ctx, args[0], f.servers(), apply)
 		},
 	}
 	c.Flags().BoolVar(&f.update, "update", false, "also put back the fields that items on the server have lost")
 	c.Flags().BoolVar(&f.catchUp, "catch-up", false, "also bring the changes and deletions since the last restore")
 	c.Flags().BoolVar(&f.sameSource, "same-source", false, "confirm a catch-up from a snapshot that lacks most of the copied items")
 	c.Flags().StringVar(&f.healthy, "healthy-instances", "", "`choice` for healthy persistent instances that the snapshot lacks: keep or delete")
-	c.Flags().StringArrayVar(&f.accepted, "accept-loss", nil, "write although the server lacks this `protection` of the data; can be repeated")
+	c.Flags().StringArrayVar(&f.accepted, "accept-loss", nil, "give up this `item` of the protection of the data, as an error names it; can be repeated")
+	c.Flags().BoolVar(&disposable, "disposable", false, "write many configurations even if a restart could then hide others")
 	c.Flags().BoolVar(&apply, "apply", false, "make the writes of the plan")
 	f.register(c, rateFlag)
 	return c

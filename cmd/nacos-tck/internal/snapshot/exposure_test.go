@@ -15,6 +15,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/internal/test/failing"
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
@@ -109,4 +110,31 @@ services: [{name: a, instances: [{ip: 127.9.0.1, port: 9}], clusters: [{name: DE
 			s.Expect(os.Stat(file)).To(HaveField("Mode()", os.FileMode(0o600)))
 		}
 	})
+}
+
+func TestManyConfigurationsWaitForAClusterThatGetsARaftSnapshot(t *testing.T) {
+	const many = "abcdefghijklmnopqrstu"
+
+	for _, c := range []struct {
+		line, own, restored string
+		isRefused           bool
+	}{{"2.2", "z", many, true}, {"2.2", "z", "abc", false}, {"2.2", "", many, false}, {"2.5", "z", many, false}} {
+		synctest.Test(t, func(t *testing.T) {
+			s := newSite(t)
+			cluster, err := inprocess.Start(t.Context(), inprocess.Options{Nodes: 3, Line: c.line})
+			s.Expect(err).To(Succeed())
+			t.Cleanup(func() { cluster.Close() })
+			s.Expect(cluster.Servers().Node(0).Apply(s.parse(configs(c.own)))).To(Succeed())
+			s.nodes["new"] = cluster.Nodes()[0]
+
+			err = s.restoreError(configs(c.restored))
+
+			if c.isRefused {
+				s.Expect(err).To(MatchError(ContainSubstring("--disposable")))
+				s.Expect(cluster.Servers().Node(0).Configs()).To(HaveLen(1))
+			} else {
+				s.Expect(err).To(Succeed(), "%v", c)
+			}
+		})
+	}
 }

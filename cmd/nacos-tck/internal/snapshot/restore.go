@@ -115,7 +115,7 @@ func (c Command) adviseAccounts(plan *restore.Plan, restored string) error {
 
 // saveBackup prints the way back before the first write, because the run may be killed.
 func (c Command) saveBackup(backup snapshot.Snapshot, restored string) error {
-	file, err := savePrivately(restored, func(dir string) (string, error) { return restore.SaveBackup(dir, backup) })
+	file, err := savePrivately(restored, func(dir string) (string, error) { return restore.SaveBackup(dir, "replaced", backup) })
 	if err != nil {
 		return err
 	}

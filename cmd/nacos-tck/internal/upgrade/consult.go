@@ -40,6 +40,6 @@ func describeProblems(p plan.Plan) string {
 	}
 
 	return fmt.Sprintf("WARNING: the plan from %s to %s has known problems, unless your upgrade takes the steps that solve them.\n%s\n"+
-		"nacos-tck upgrade check --runbook DIR has the whole plan and those steps. This run keeps no snapshot, so take one first.\n",
+		"nacos-tck upgrade check --runbook DIR has the whole plan and those steps.\n",
 		p.Steps[0].From, p.Steps[len(p.Steps)-1].To, strings.Join(lines, "\n"))
 }
