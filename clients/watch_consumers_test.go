@@ -281,6 +281,27 @@ func TestWatchSaysThatAPersistentInstanceStays(t *testing.T) {
 	NewWithT(t).Expect(w.says("shutdown")).To(HaveSuffix("which is persistent, until it is deregistered."))
 }
 
+func TestWatchClaimsNoDeregistrationOfALostInstance(t *testing.T) {
+	for words, end := range map[string]deed{
+		"it does not deregister the instance": func(*testing.T, *session) {},
+		"which the servers no longer list":    sends("DELETE", "", "port=9090"),
+	} {
+		t.Run(words, func(t *testing.T) {
+			t.Parallel()
+			app := shop{
+				client:   refclient.Adapter{HTTP: true},
+				run:      func(s *session) string { posts(t, s); beats("")(t, s); return "" },
+				shutDown: func(s *session) { end(t, s) },
+			}
+
+			w := watchShop(t, app, selecting("heartbeat.registers-again", "application.deregistration-works"))
+
+			NewWithT(t).Expect(w.says("shutdown")).To(ContainSubstring(words))
+			NewWithT(t).Expect(w.with(reports.Pass)).To(BeEmpty())
+		})
+	}
+}
+
 func TestWatchIgnoresTheCopyOfTheApplicationInASeed(t *testing.T) {
 	t.Parallel()
 	for _, overHTTP := range []bool{true, false} {

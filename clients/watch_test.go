@@ -237,7 +237,7 @@ func TestWatchFindsWhatAnApplicationDoesNotSurvive(t *testing.T) {
 			refclient.Adapter{Defects: refclient.Defects{DoesNotRegisterAgain: true}}, "redo.instances.cut", "cut", "can lose its address",
 		},
 		"no new subscription": {
-			refclient.Adapter{Defects: refclient.Defects{DoesNotSubscribeAgain: true}}, "redo.subscriptions.cut", "cut", "outdated addresses",
+			refclient.Adapter{Defects: refclient.Defects{DoesNotSubscribeAgain: true}}, "redo.subscriptions.cut", "cut", "does not learn of new addresses",
 		},
 		"lost metadata": {
 			refclient.Adapter{Defects: refclient.Defects{RedoesWithoutMetadata: true}}, "redo.instances.cut", "cut", "came back with the metadata",

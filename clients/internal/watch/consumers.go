@@ -67,7 +67,7 @@ func isCallable(t *trace.Trace) trace.Result {
 	if !slices.ContainsFunc(whileRunning(t), func(l listed) bool { return len(flawsOf(l.Instance)) == 0 }) {
 		return notExercised("the servers have listed no instance that the application keeps")
 	}
-	return trace.Pass("consumers could call each instance")
+	return trace.Pass("consumers could call each instance that the servers listed")
 }
 
 // changeIn compares the listings before and after the fault of a step.

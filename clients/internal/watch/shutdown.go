@@ -58,8 +58,9 @@ func isDeregistration(e *trace.Event) bool {
 
 // departure is what has become of the instances of an application after SIGTERM.
 type departure struct {
-	// instances are those that the application had at the signal. Left are the instances that it has not deregistered.
-	instances, left []*wish
+	// instances are those that the application had at the signal. Left are the instances that stay, and lost the instances that the
+	// servers no longer list although no deregistration has named them.
+	instances, left, lost []*wish
 	// after is the listing after its end.
 	after listing
 }
@@ -87,11 +88,24 @@ func departureIn(t *trace.Trace) (d departure) {
 		if w.endsWithConnection() || hasListing == nil {
 			isLeft = !isDeregistered(t, w)
 		}
-		if isLeft {
+
+		switch {
+		case isLeft:
 			d.left = append(d.left, w)
+		case !hasDeregistration(t, w):
+			d.lost = append(d.lost, w)
 		}
 	}
 	return d
+}
+
+// hasDeregistration reports whether the servers have accepted a deregistration of an instance after SIGTERM. Over gRPC, a deregistration
+// of any instance of the service counts, as does a batch that leaves the instance out.
+func hasDeregistration(t *trace.Trace, w *wish) bool {
+	return slices.ContainsFunc(t.Between(t.Mark(shutdownMark).At, t.End), func(e *trace.Event) bool {
+		isOfInstance := e.IsAbout(w.item) || (w.endsWithConnection() && e.IsAbout(w.item.Whole()))
+		return e.IsServed() && ((isDeregistration(e) && isOfInstance) || w.isDroppedBy(e))
+	})
 }
 
 // isDeregistered reports whether the last request that has had an effect on an instance has removed it.
@@ -113,8 +127,10 @@ func shutdown(t *trace.Trace) string {
 		return ""
 	case t.Mark(killedMark) != nil:
 		return "Its shutdown was not tested: this system has no SIGTERM, so the application was killed."
-	case len(d.left) == 0:
+	case len(d.left)+len(d.lost) == 0:
 		return "At its shutdown, it deregisters its instances."
+	case len(d.left) == 0:
+		return fmt.Sprintf("At its shutdown, it does not deregister %s, which the servers no longer list anyway.", d.lost[0].item)
 	case lastDeregistration(t) != nil:
 		return "At its shutdown, it deregisters, but " + d.failure(t).Reason + "."
 	}
@@ -140,8 +156,10 @@ func deregisters(t *trace.Trace) trace.Result {
 		return notExercised("the application has sent no deregistration at its shutdown")
 	case len(d.left) > 0:
 		return d.failure(t)
+	case len(d.lost) == len(d.instances):
+		return notExercised("the servers had lost its instances, and no deregistration has named one of them")
 	}
-	return trace.Pass("its deregistrations removed %s", count(len(d.instances), "instance"))
+	return trace.Pass("its deregistrations removed %s", count(len(d.instances)-len(d.lost), "instance"))
 }
 
 // failure says why an instance has stayed although the application has sent a deregistration.

@@ -55,9 +55,11 @@ func Statements(events []reports.Event, run *reports.Run) []reports.Statement {
 	if text := shutdown(t); text != "" {
 		s.say(reports.StatementSummary, "shutdown", text)
 	}
-	why := "the time was over (see --budget)"
+	why := "the run ended early"
 	if t.Mark(endedMark) != nil {
 		why = "the application had ended"
+	} else if t.Mark(budgetMark) != nil {
+		why = "the time was over (see --budget)"
 	}
 	s.list(reports.StatementWarning, "faults-not-tested", "These faults were not tested, because "+why+":", untested)
 	s.list(reports.StatementWarning, "faults-prevented", "These faults were not tested, because "+notRecovered+":", prevented)
@@ -146,7 +148,7 @@ func heldAtFirstFault(view *trace.Trace) []*trace.Holding {
 // consequences says what lost items mean for the application.
 func consequences(view *trace.Trace, lost []trace.Item) string {
 	if last := trace.Last(view.Faults); last != nil && last.Kind == trace.Reset && len(holdings(view)) > 0 {
-		return " It keeps working, but operators cannot move it to another server."
+		return " The servers still hold its items, but operators cannot move it to another server."
 	}
 	var text string
 	for _, c := range []struct {
@@ -154,7 +156,7 @@ func consequences(view *trace.Trace, lost []trace.Item) string {
 		sentence string
 	}{
 		{trace.Instance, " Other services can lose its address."},
-		{trace.Subscription, " It keeps calling outdated addresses."},
+		{trace.Subscription, " It does not learn of new addresses."},
 		{trace.Listener, " It misses changes of its configuration."},
 	} {
 		if slices.ContainsFunc(lost, func(item trace.Item) bool { return item.Kind == c.kind }) {
