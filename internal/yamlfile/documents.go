@@ -41,21 +41,31 @@ func (s *source) documents(most int) ([]*yaml.Node, error) {
 	if result.err != nil {
 		return nil, s.syntaxError(result, most)
 	}
-	return result.documents, s.finish(result.documents, 0)
+
+	_, err := s.finish(result.documents, 0, map[*yaml.Node]int{})
+	return result.documents, err
 }
 
-// finish restores what was masked in some trees, and limits their depth.
-func (s *source) finish(nodes []*yaml.Node, depth int) error {
+// finish restores what was masked in some trees, limits their depth, and returns the depth of their deepest node. An alias counts with
+// the levels below its anchor, which levelsBelow has for each anchor so far.
+func (s *source) finish(nodes []*yaml.Node, depth int, levelsBelow map[*yaml.Node]int) (deepest int, _ error) {
 	for _, n := range nodes {
-		if depth > maxDepth {
-			return s.errorAt(n.Line, "%w", errTooDeep)
+		own := depth + levelsBelow[n.Alias]
+		if own > maxDepth {
+			return 0, s.errorAt(n.Line, "%w", errTooDeep)
 		}
 		n.Value = s.masks.reveal(n.Value, n.Style&yaml.DoubleQuotedStyle != 0)
-		if err := s.finish(n.Content, depth+1); err != nil {
-			return err
+
+		inner, err := s.finish(n.Content, depth+1, levelsBelow)
+		if err != nil {
+			return 0, err
 		}
+		if n.Anchor != "" {
+			levelsBelow[n] = max(own, inner) - depth
+		}
+		deepest = max(deepest, own, inner)
 	}
-	return nil
+	return deepest, nil
 }
 
 // parsed is the result of the library.

@@ -32,6 +32,18 @@ func TestLimits(t *testing.T) {
 	}
 }
 
+func TestAnAliasCountsWithItsLevels(t *testing.T) {
+	for anchors, isRefused := range map[int]bool{maxDepth - 2: false, maxDepth - 1: true} {
+		file := "a0: &a0 x\n"
+		for i := range anchors {
+			file += fmt.Sprintf("a%d: &a%[1]d [*a%d]\n", i+1, i)
+		}
+		if _, err := Documents("f", file); errors.Is(err, inputfile.ErrLimit) != isRefused {
+			t.Errorf("%d anchors: found %v", anchors, err)
+		}
+	}
+}
+
 func TestBracketsInTextsAreNoNesting(t *testing.T) {
 	brackets := strings.Repeat("[{", 100_000)
 	var found nested

@@ -23,7 +23,7 @@ func CheckPrefix(name string, prefix []byte, into any) error {
 		return d.syntaxError(result, mostDocuments)
 	}
 	documents := completed(d.masked, result)
-	if err := d.finish(documents, 0); err != nil {
+	if _, err := d.finish(documents, 0, map[*yaml.Node]int{}); err != nil {
 		return err
 	}
 	if len(documents) == 0 || !dropLastValue(documents[len(documents)-1].Content[0]) {

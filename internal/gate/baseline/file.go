@@ -1,6 +1,7 @@
 package baseline
 
 import (
+	"bytes"
 	"compress/gzip"
 	"encoding/json"
 	"errors"
@@ -159,9 +160,9 @@ func Read(path string) (*File, error) {
 	f := New()
 	f.Format = 0
 	f.Rules = Rules{}
-	unzipped, err := gzip.NewReader(file)
+	unzipped, err := unzip(file, name)
 	if err == nil {
-		err = decode(inputfile.Limit(unzipped, name, largestContent), f)
+		err = decode(unzipped, f)
 	}
 
 	switch {
@@ -181,12 +182,22 @@ func Read(path string) (*File, error) {
 	return f, nil
 }
 
-// decode also reads the end of the file, where gzip has its checksum.
+// unzip returns the content of a file, after a first pass that keeps nothing and tests the size and the checksum. The decoder of JSON
+// holds all that it has read, and would need three times the limit to find that a file is above it.
+func unzip(file io.Reader, name string) (io.Reader, error) {
+	var packed bytes.Buffer
+	firstPass, err := gzip.NewReader(io.TeeReader(file, &packed))
+	if err != nil {
+		return nil, err
+	}
+	if _, err := io.Copy(io.Discard, inputfile.Limit(firstPass, name, largestContent)); err != nil {
+		return nil, err
+	}
+	return gzip.NewReader(&packed)
+}
+
 func decode(from io.Reader, f *File) error {
 	if err := json.NewDecoder(from).Decode(f); err != nil {
-		return err
-	}
-	if _, err := io.Copy(io.Discard, from); err != nil {
 		return err
 	}
 

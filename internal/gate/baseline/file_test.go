@@ -1,11 +1,17 @@
 package baseline
 
 import (
+	"bytes"
+	"compress/gzip"
+	"os"
+	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -23,6 +29,25 @@ func TestABaselineNeedsItsFormatItsLineAndAResult(t *testing.T) {
 		err := decode(strings.NewReader("{"+content+"}"), New())
 		NewWithT(t).Expect(err == nil).To(Equal(isValid), "%s: %v", content, err)
 	}
+}
+
+func TestABaselineAboveItsLimitIsRefusedWithLittleMemory(t *testing.T) {
+	g := NewWithT(t)
+	var mebibyte bytes.Buffer
+	zipped := gzip.NewWriter(&mebibyte)
+	g.Expect(zipped.Write(bytes.Repeat([]byte(" "), inputfile.MiB))).To(Equal(inputfile.MiB))
+	g.Expect(zipped.Close()).To(Succeed())
+
+	file := filepath.Join(t.TempDir(), FileName)
+	g.Expect(os.WriteFile(file, bytes.Repeat(mebibyte.Bytes(), largestContent/inputfile.MiB+1), 0o644)).To(Succeed())
+
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	_, err := Read(file)
+	runtime.ReadMemStats(&after)
+
+	g.Expect(err).To(MatchError(inputfile.ErrLimit))
+	g.Expect(after.TotalAlloc - before.TotalAlloc).To(BeNumerically("<", largestContent/4))
 }
 
 func TestACaseIsLackingUntilItsCheckIsCompleted(t *testing.T) {

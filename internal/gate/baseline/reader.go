@@ -9,6 +9,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -152,7 +153,7 @@ func decodeMetadata(content string) any {
 	}
 	// The variables for the random names are no valid part of a plain YAML value.
 	plain := strings.NewReplacer("{id}", "(id)", "{space}", "(space)").Replace(content)
-	if yaml.Unmarshal([]byte(plain), &parsed) != nil {
+	if _, err := yamlfile.Documents("", plain); err != nil || yaml.Unmarshal([]byte(plain), &parsed) != nil {
 		return "no YAML"
 	}
 

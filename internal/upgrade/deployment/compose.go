@@ -20,6 +20,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/tree"
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/spring"
 )
 
@@ -206,7 +207,11 @@ func readCompose(path, text string) ([]*Node, error) {
 
 // servers loads some files, which path names in an error.
 func (p *project) servers(path string, files []types.ConfigFile) ([]*Node, error) {
-	if err := p.load(files); err != nil {
+	err := p.load(files)
+	if errors.Is(err, inputfile.ErrLimit) {
+		return nil, err
+	}
+	if err != nil {
 		return nil, syntaxError(path, "a Compose file", "docker compose config explains it", err)
 	}
 
@@ -279,6 +284,10 @@ func ReadService(config, name string) (*Node, error) {
 
 // load merges the files with what they include and extend. It has no loader for remote files.
 func (p *project) load(files []types.ConfigFile) (err error) {
+	if err := p.checkLimits(files); err != nil {
+		return err
+	}
+
 	// Validation is off, because it would refuse the markers for unknown values, and the keys of other versions of Compose. Without
 	// validation, the library panics for some values of a wrong type.
 	defer func() {

@@ -323,7 +323,11 @@ func ReadPod(spec, name string, definitions []string, running *Node) (*Node, err
 		p.objects = append(p.objects, more...)
 	}
 
-	err := yaml.Unmarshal([]byte(spec), &p.spec)
+	documents, err := yamlfile.Documents("", spec)
+	if err == nil && len(documents) > 0 {
+		err = documents[0].Decode(&p.spec)
+	}
+
 	at := slices.IndexFunc(p.spec.Containers, func(c podContainer) bool { return c.Name == name })
 	if err != nil || at < 0 {
 		return nil, errors.New("expected the container " + strconv.Quote(name) + " in the StatefulSet, found none")

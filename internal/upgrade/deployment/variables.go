@@ -62,8 +62,33 @@ func substitute(text string, lookup template.Mapping) string {
 	return replaced
 }
 
+// maxVariableDepth limits the nesting of ${A:-${B:-…}}, because the Compose library reads the text again at each level.
+const maxVariableDepth = 100
+
+var variableBracket = regexp.MustCompile(`\$\{|\}`)
+
+func nestsTooDeeply(text string) bool {
+	depth := 0
+	for _, bracket := range variableBracket.FindAllString(text, -1) {
+		if bracket == "}" {
+			depth = max(depth-1, 0)
+		} else {
+			depth++
+		}
+
+		if depth > maxVariableDepth {
+			return true
+		}
+	}
+	return false
+}
+
 // parseVariables reads a file as Compose does, with the variables of the project. It returns nil for another syntax.
 func parseVariables(text string, project map[string]string) map[string]string {
+	if nestsTooDeeply(text) {
+		return nil
+	}
+
 	values, err := dotenv.UnmarshalWithLookup(text+"\n", orUnknown(lookupIn(project), text, withDefault, assignedName))
 	if err != nil {
 		return nil
