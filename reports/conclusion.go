@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
 // Conclusion returns the outcome of the run in a few words: "passed", "failed".
@@ -92,9 +94,9 @@ func (r *Run) doubts() []string {
 		doubts = append(doubts, fmt.Sprintf("known failure %q matches no check: correct or remove it", pattern))
 	}
 	if r.Stop != nil && r.hasStatement(TopicRestarts) {
-		doubts = append(doubts, r.Stop.Reason)
+		doubts = append(doubts, plaintext.Line(r.Stop.Reason))
 	} else if r.Stop != nil {
-		doubts = append(doubts, "not complete: "+r.Stop.Reason)
+		doubts = append(doubts, "not complete: "+plaintext.Line(r.Stop.Reason))
 	}
 	if r.hasOnlyKeptAnswers() {
 		doubts = append(doubts, "nothing was compared: the answers of this run are kept for a later run with --baseline")
@@ -106,7 +108,7 @@ func (r *Run) doubts() []string {
 
 // notes are sentences about the server that do not change the outcome.
 func (r *Run) notes() []string {
-	notes := slices.Clone(r.Target.Notes)
+	notes := r.Target.notes()
 	listed := r.hasStatement(TopicKnownDefects) || r.hasStatement(TopicKnownFailuresMet)
 	for _, c := range r.Checks {
 		if e := c.Expectation; e.KnownDefect && !listed && !slices.Contains(notes, e.Reason) {
@@ -181,4 +183,12 @@ func (r *Run) reasonForLeavingOut(c CheckResult) string {
 		return "without " + flag
 	}
 	return "not run"
+}
+
+// notes makes one line of each note, because notes quote the members and the errors of a server.
+func (t Target) notes() (lines []string) {
+	for _, note := range t.Notes {
+		lines = append(lines, plaintext.Line(note))
+	}
+	return lines
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -55,9 +54,7 @@ func WriteConsole(w io.Writer, run *Run, o ConsoleOptions) error {
 	}
 	c.ending(problems)
 
-	_, err := io.WriteString(w, jobCommand.ReplaceAllStringFunc(c.out.String(), func(start string) string {
-		return strings.NewReplacer("::", `\x3a:`, "##", `\x23#`).Replace(start)
-	}))
+	_, err := io.WriteString(w, plaintext.WithoutCommands(c.out.String()))
 	return err
 }
 
@@ -81,9 +78,6 @@ func (c *console) whole(problems []Problem) {
 	}
 	c.notes()
 }
-
-// jobCommand matches the start of texts that CI systems run as a command when a job prints them.
-var jobCommand = regexp.MustCompile(`(?m)^\s*::|##\w*\[`)
 
 type console struct {
 	ConsoleOptions

@@ -54,7 +54,7 @@ func (r *Run) shortNotes() (paragraphs []string) {
 	for _, s := range r.statements(StatementNote) {
 		add(s.shortNote())
 	}
-	paragraphs = slices.Concat(paragraphs, r.notesOfTimelines(), r.Target.Notes)
+	paragraphs = slices.Concat(paragraphs, r.notesOfTimelines(), r.Target.notes())
 	add(r.Cleanup.shortNotes()...)
 	return paragraphs
 }

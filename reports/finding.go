@@ -179,9 +179,9 @@ func actualText(check CheckResult) string {
 		return fmt.Sprintf("%s, although it is listed as a known failure: remove it from the expectations file", check.Verdict)
 	}
 	if check.Expectation.NewSymptoms != "" {
-		return check.Reason + "\nThe known failure of this check does not cover: " + check.Expectation.NewSymptoms
+		return plaintext.Continued(check.Reason) + "\nThe known failure of this check does not cover: " + check.Expectation.NewSymptoms
 	}
-	return check.Reason
+	return plaintext.Continued(check.Reason)
 }
 
 func expectationReason(check CheckResult) string {

@@ -72,6 +72,25 @@ func TestTextsStayText(t *testing.T) {
 	}
 }
 
+func TestNoTextStartsALine(t *testing.T) {
+	const text = "refused\nOWN-LINE"
+	log := sample()
+	log.Header.Target.Version = text
+	log.Header.Target.Notes = []string{text}
+	for i := range log.Results {
+		log.Results[i].Reason = text
+	}
+	log.Stop = &reports.Stop{Cause: reports.CauseTargetLost, Reason: text}
+
+	startsLine := regexp.MustCompile(`(?m).*(^|&#xA;|%0A)\s*OWN-LINE`)
+	for _, form := range []string{"console.txt", "console-verbose.txt", "summary.md", "annotations.txt", "junit.xml"} {
+		output := rendered(t, form, log)
+		if at := startsLine.FindStringIndex(output); at != nil {
+			t.Errorf("%s: the text starts a line: %q", form, output[max(0, at[0]-100):at[1]])
+		}
+	}
+}
+
 // TestSummaryFitsIntoComments: GitHub refuses comments above 65,536 characters.
 func TestSummaryFitsIntoComments(t *testing.T) {
 	log := &reports.Log{End: &reports.End{}}

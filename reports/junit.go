@@ -142,13 +142,13 @@ func message(c CheckResult) string {
 	case c.Expectation.Status == Stale:
 		return actualText(c)
 	case c.isExcusedAsNew():
-		return fmt.Sprintf("%s: %s (%s)", c.label(), c.Reason, c.Expectation.Reason)
+		return fmt.Sprintf("%s: %s (%s)", c.label(), plaintext.Continued(c.Reason), c.Expectation.Reason)
 	case c.Expectation.Reason != "":
-		return fmt.Sprintf("%s: %s (known: %s)", c.label(), c.Reason, expectationReason(c))
+		return fmt.Sprintf("%s: %s (known: %s)", c.label(), plaintext.Continued(c.Reason), expectationReason(c))
 	case c.Blocked:
 		return fmt.Sprintf("%s: %s", c.label(), c.title())
 	}
-	return fmt.Sprintf("%s: %s", c.label(), c.Reason)
+	return fmt.Sprintf("%s: %s", c.label(), plaintext.Continued(c.Reason))
 }
 
 func details(run *Run, c CheckResult) string {

@@ -146,7 +146,7 @@ func TestProgressOnATerminal(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		text := shown(true)
-		g.Expect(text).To(ContainSubstring("\r  1s  2 running, 0 of 2 done, about 35s left, next in 4s: a.short\x1b[K"))
+		g.Expect(text).To(ContainSubstring("\r\x1b[K  1s  2 running, 0 of 2 done, about 35s left, next in 4s: a.short"))
 		g.Expect(text).To(HaveSuffix("\r\x1b[K"))
 		g.Expect(bytes.Count([]byte(text), []byte("\n"))).To(Equal(2))
 	})

@@ -60,7 +60,7 @@ func (p *Progress) NotStarted(scenarios, cases int, reason string) {
 func (p *Progress) interrupt(text string) {
 	clearLine := ""
 	if p.terminal {
-		clearLine = "\r\x1b[K"
+		clearLine = plaintext.ClearLine
 	}
 
 	p.mu.Lock()
@@ -132,7 +132,7 @@ func (p *Progress) RunEnded() {
 	close(p.quit)
 	p.joined.Wait()
 	if p.terminal {
-		fmt.Fprint(p.out, "\r\x1b[K")
+		fmt.Fprint(p.out, plaintext.ClearLine)
 	}
 }
 
@@ -142,8 +142,8 @@ func (p *Progress) show() {
 	after := "\n"
 	if p.terminal {
 		every = 250 * time.Millisecond
-		before = "\r"
-		after = "\x1b[K"
+		before = plaintext.ClearLine
+		after = ""
 	}
 	ticker := time.NewTicker(every)
 	defer ticker.Stop()

@@ -30,6 +30,12 @@ func Line(text string) string {
 	return strings.NewReplacer("\n", `\n`, "\t", `\t`).Replace(Escape(text))
 }
 
+// Continued is Escape for a text that may need several lines, such as a reason with the output of a program. It puts a bar before each
+// further line, so that no such line can pass for a line of the report.
+func Continued(text string) string {
+	return strings.ReplaceAll(Escape(strings.TrimRight(text, "\n")), "\n", "\n| ")
+}
+
 // Cut shortens a text to at most that many characters, including the final "…".
 func Cut(text string, most int) string {
 	count := 0

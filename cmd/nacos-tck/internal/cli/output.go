@@ -10,11 +10,15 @@ import (
 
 	"golang.org/x/term"
 
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
 )
 
-// NewOutput returns stdout or stderr for commands. It calls stop when the reader is gone.
-func NewOutput(w io.Writer, stop context.CancelFunc) io.Writer { return &output{Writer: w, stop: stop} }
+// NewOutput returns stdout or stderr for commands. It calls stop when the reader is gone. All text passes a plaintext.Console, so that
+// no command can hand an escape sequence of a server to a terminal, or a command to a CI system.
+func NewOutput(w io.Writer, stop context.CancelFunc) io.Writer {
+	return &output{Writer: w, stop: stop, console: plaintext.Console{IsTerminal: IsTerminal(w)}}
+}
 
 // output is stdout or stderr. When its reader is gone, for example a closed terminal or head(1), it stops the command like a
 // signal and drops further output. Like a file, it can be used by several goroutines.
@@ -22,8 +26,9 @@ type output struct {
 	io.Writer
 	stop context.CancelFunc
 
-	mu     sync.Mutex
-	closed bool
+	mu      sync.Mutex
+	closed  bool
+	console plaintext.Console
 }
 
 func (o *output) Write(p []byte) (int, error) {
@@ -32,13 +37,17 @@ func (o *output) Write(p []byte) (int, error) {
 	if o.closed {
 		return len(p), nil
 	}
-	n, err := o.Writer.Write(p)
+
+	_, err := io.WriteString(o.Writer, o.console.Clean(string(p)))
 	if neterror.Is(err, syscall.EPIPE) || neterror.Is(err, syscall.EIO) {
 		o.closed = true
 		o.stop()
 		return len(p), nil
 	}
-	return n, err
+	if err != nil {
+		return 0, err
+	}
+	return len(p), nil
 }
 
 // OutliveReader lets the command go on from now on when the reader of an output is gone. Further output is still dropped.
