@@ -57,9 +57,13 @@ type Plan struct {
 	Unresolved []string
 	// StartDependsOn names what can stop a new server, and was not examined.
 	StartDependsOn []string
+	// Unread names the reads on which the plan depends, and which the servers have failed or refused.
+	Unread []string
 	// Changes are the core requirements that the path changes, and Defects the known defects that it brings, the most important first.
 	// They are from the catalogue, which only the command can read.
 	Changes, Defects []Entry
+
+	hasHome, takesRunbook bool
 }
 
 // Entry is a requirement or a defect.
@@ -134,6 +138,9 @@ func NewPlan(d Deployment, from, to Release) Plan {
 	for _, other := range steps[1:] {
 		p.include(other.plan(), other.before.Node.Name)
 	}
+	p.hasHome = d.Home != nil
+	p.Unread = withNew(d.failedReads(), p.Unread)
+
 	if from.line() < to.line() {
 		p.Move = moveAdvice
 	}
@@ -206,6 +213,10 @@ func (p *Plan) addFinding(r rule, u transition, step int) (edits []Edit) {
 	f.lacksHome = u.Home == nil && slices.Contains(settingsProbes, r.Probe)
 	if !slices.ContainsFunc(causes, func(c cause) bool { return !c.failsLater }) {
 		f.Consequence = BreaksClients
+	}
+
+	if r.Probe == httpClientsProbe && f.IsUncertain {
+		p.Unread = withNew(p.Unread, u.failedReadsOfClients())
 	}
 
 	// A runbook leaves out the steps for what is not certain, and has no statements for another database than MySQL. It never writes to

@@ -12,6 +12,7 @@ const InRunbook finding.Level = "step"
 
 // TakeRunbook makes steps of the findings that a runbook solves.
 func (p *Plan) TakeRunbook() {
+	p.takesRunbook = true
 	for i, f := range p.Findings {
 		if f.IsSolvedByRunbook {
 			p.Findings[i].Level = InRunbook

@@ -60,6 +60,9 @@ func (p *Plan) heading() string {
 	}
 	text += fmt.Sprintf(" to %s\n", p.Steps[len(p.Steps)-1].To) + rendered("verdict", p.verdict()+" "+p.counts())
 
+	if len(p.Unread) > 0 {
+		text += rendered("not read", some(p.Unread, "; "))
+	}
 	if facts := p.Steps[0].Old; facts != nil {
 		text += rendered("now", describeFacts(*facts))
 	}

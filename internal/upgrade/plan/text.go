@@ -88,10 +88,14 @@ func (p *Plan) conclusion() string {
 	}
 
 	switch {
+	case len(problems) == 0 && len(p.Unread) > 0:
+		return "The plan is incomplete: what was not read can hide problems. Remove the cause, and check again."
 	case len(problems) == 0 && p.Starts() == startsNo:
 		return "Follow the runbook, and make by hand the changes that it lists for your files. The new version does not start otherwise."
 	case len(problems) == 0 && len(p.Unresolved) > 0:
 		return "The plan is incomplete: what was not resolved can hide problems. Add it to --home; --target shows the mode and the storage."
+	case len(problems) == 0 && !p.IsDecided():
+		return "The plan is incomplete: add what the verdict names, or add --runbook DIR, whose steps try the start before they stop a node."
 	case len(problems) == 0 && p.Starts() == startsUnknown:
 		return "The plan is incomplete: check what the verdict names, and the notes. Then rehearse the upgrade."
 	case len(problems) == 0:
@@ -103,7 +107,7 @@ func (p *Plan) conclusion() string {
 	case solvable == 0:
 		return "Solve the problems before the upgrade."
 	case solvable == len(problems):
-		return "The steps of a runbook solve these problems. Add --runbook DIR to write it; the exit code is then 0."
+		return "The steps of a runbook solve these problems. Add --runbook DIR to write it; they then no longer cause exit code 1."
 	}
 
 	return "The steps of a runbook solve some of these problems; add --runbook DIR to write it. Solve the others first."

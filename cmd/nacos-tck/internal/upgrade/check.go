@@ -41,7 +41,8 @@ func newCheck() *cobra.Command {
 With --target or --snapshot, it tries your data on the reference server of each version, and names what it refuses or reads differently.
 
 A problem will break this deployment, and makes the exit code 1. A note is something to check by hand: servers do not show their
-properties, logs and database, so name these with --home and --schema.
+properties, logs and database, so name these with --home and --schema. The exit code is 2 if a server has failed or refused a read, or
+if it is not known whether a version starts with the files of --home.
 
 --runbook writes the commands, and lists the lines to change in your files. Problems that its commands fix no longer cause exit code 1.`,
 		Example: `  nacos-tck upgrade check --target nacos-0,nacos-1,nacos-2 --to 3.0.3 --home /opt/nacos --schema schema.sql
@@ -138,6 +139,8 @@ func (f *checkFlags) run(c *cobra.Command) error {
 	code := reports.ExitExpected
 	if p.HasProblems() {
 		code = reports.ExitFailed
+	} else if !p.IsDecided() {
+		code = reports.ExitInconclusive
 	}
 
 	text := p.Text()
@@ -151,7 +154,7 @@ func (f *checkFlags) run(c *cobra.Command) error {
 		err = cli.WriteJSON(c.OutOrStdout(), map[string]any{
 			"from": f.from, "to": f.to, "findings": p.Findings, "steps": p.Steps, "notExamined": p.NotExamined, "tool": cli.ThisTool(),
 			"move": p.Move, "unresolved": append([]string{}, p.Unresolved...), "changes": p.Changes, "defects": p.Defects,
-			"starts": p.Starts(), "startDependsOn": append([]string{}, p.StartDependsOn...),
+			"starts": p.Starts(), "startDependsOn": append([]string{}, p.StartDependsOn...), "unread": append([]string{}, p.Unread...),
 		})
 	} else {
 		_, err = fmt.Fprintf(c.OutOrStdout(), "%s%sChecked with %s.\n", text, written, cli.ThisTool().Title())
