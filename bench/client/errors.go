@@ -8,9 +8,11 @@ import (
 	"io"
 	"net"
 	"os"
+	"strings"
 	"syscall"
 
 	"github.com/nacos-tck/nacos-tck/bench/internal/leangrpc"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
 )
@@ -42,12 +44,12 @@ func isReset(err error) bool {
 		errors.Is(err, io.ErrClosedPipe) // in memory
 }
 
-// Quote returns the start of an answer for an error. Gateways quote the token that they refuse, so it is masked before the cut.
+// Quote returns the start of an answer as one line. Gateways quote the token that they refuse, so it is masked before the cut.
 func Quote(answer string) string {
 	const longest, longestToken = 200, 4000
 
 	start := answer[:min(len(answer), longest+longestToken)]
-	return fmt.Sprintf("%.*s", longest, redact.Secrets{}.Hide(start))
+	return plaintext.Line(fmt.Sprintf("%.*s", longest, strings.TrimSpace(redact.Secrets{}.Hide(start))))
 }
 
 // withoutToken masks the token of an encoded request in the body of its error, whatever form the token has.
