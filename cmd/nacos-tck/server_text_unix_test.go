@@ -23,7 +23,7 @@ const serverText = "\nOWN-LINE\r\x1b[2J ##[error]a\n::error::b"
 var (
 	// leakedInFile matches what a file for CI must not have of serverText. A console must not have its commands either.
 	leakedInFile    = regexp.MustCompile(`(?m)^\s*(OWN-LINE|::error::b).*|.*[\r\x1b].*`)
-	leakedToConsole = regexp.MustCompile(leakedInFile.String() + `|(?m)^\s*::.*|.*##\[.*`)
+	leakedToConsole = regexp.MustCompile(leakedInFile.String() + `|(?m)^nacos-tck: OWN-LINE.*|^\s*::.*|.*##\[.*`)
 )
 
 // describesItself puts serverText into the version and the members, whose Raft group has an error unless that is empty.

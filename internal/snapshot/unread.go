@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
 
@@ -55,7 +56,7 @@ func NameOfUnread(u seed.Unread) string {
 	if u.Node != "" {
 		what += " at " + u.Node
 	}
-	return what
+	return plaintext.Line(what)
 }
 
 // DescribeUnread says what was not read, and what to do about it.

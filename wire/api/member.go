@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
@@ -62,9 +63,12 @@ type memberJSON struct {
 
 func (m memberJSON) member() Member {
 	info := m.ExtendInfo
-	member := Member{Address: m.Address, State: m.State, Version: info.Version, RaftGroups: info.RaftMetaData.MetaDataMap}
+	member := Member{
+		Address: plaintext.Line(m.Address), State: plaintext.Line(m.State), Version: plaintext.Line(info.Version),
+		RaftGroups: info.RaftMetaData.MetaDataMap,
+	}
 	if info.RaftPort != "" {
-		member.RaftAddress = m.IP + ":" + string(info.RaftPort)
+		member.RaftAddress = plaintext.Line(m.IP + ":" + string(info.RaftPort))
 	}
 	return member
 }

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -119,6 +120,10 @@ func checkOverrides(file string) error {
 	content, err := inputfile.Read(file, yamlfile.MaxSize)
 	if err != nil {
 		return fmt.Errorf("--kube-overrides: expected a file: %w", err)
+	}
+
+	if _, err := yamlfile.Documents(file, string(content)); errors.Is(err, inputfile.ErrLimit) {
+		return fmt.Errorf("--kube-overrides: %w", err)
 	}
 
 	type metadata struct{ Labels, Annotations map[string]string }

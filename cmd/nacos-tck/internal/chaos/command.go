@@ -239,6 +239,10 @@ func undoData(c *cobra.Command, f *cli.TargetFlags, report *teardown.Report) err
 			report.Done = append(report.Done, undo.Summary(changes))
 		}
 
+		if count := server.Unconfirmed(); count > 0 {
+			cli.Notifier(c)(fmt.Sprintf("Left on the server: up to %d %s.", count, undo.UnconfirmedItems))
+		}
+
 		if len(changes) > 0 { // the killed run has not come to its Raft snapshot
 			compaction := harm.Compact(c.Context(), fixtures.HTTPOptionsOf(server.Target().All()))
 			if compaction != harm.NotNeeded {

@@ -89,7 +89,11 @@ check_plan() (
   plan=$(tck upgrade check --target "$NODES" --to "$1" --runbook "$folder" --verbose ${home:+--home "$home"})
   code=$?
   printf '%s\n' "$plan" | grep -vF "$folder"
-  [ "$code" -eq 0 ] || fail "Solve the problems above, and paste the block again. To accept them, enter: verified $2"
+  case $code,${UNREAD-} in
+    0,* | 2,accept) ;;
+    2,*) fail "The servers did not show what is named \"not read\" above. Remove the cause, or enter UNREAD=accept. Then paste the block again." ;;
+    *) fail "Solve the problems above, and paste the block again. To accept them, enter: verified $2" ;;
+  esac
 )
 
 # Demands the program that prepares and repairs a node.
