@@ -149,6 +149,8 @@ func (r *Run) flagToRun(c CheckResult) string {
 		return "--all"
 	case c.Code == "defects":
 		return "--defects"
+	case c.Code == "harm" && (r.Kind == ChaosRun || r.Kind == UpgradeRun):
+		return "--disposable"
 	case c.Code == "destructive", c.Code == "harm" && !r.Selection.Destructive:
 		return "--destructive"
 	case c.Code == "tier":

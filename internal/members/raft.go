@@ -20,9 +20,9 @@ import (
 // persistent data of its last Raft snapshot, if it has one. So the groups that a member shows prove nothing without the groups that
 // its release must have.
 //
-// A single server also fails to show groups that work. If a group elects its leader before its own start has ended, the report of that
-// leader is lost until the next restart. On a busy machine, that happens in about one start of three. It spares the group of the
-// persistent instances, which starts first, and so takes much longer to report.
+// A server that is the only member also fails to show groups that work. If a group elects its leader before its own start has ended,
+// the report of that leader is lost until the next restart. On a busy machine, that happens in about one start of three. It spares
+// the group of the persistent instances, which starts first, and so takes much longer to report.
 //
 // Source: the callers of addRequestProcessors in nacos 1.4.0 to 3.0.3, JRaftProtocol.init and NacosStateMachine.onLeaderStart; both
 // cases were measured on 2.5.1.
@@ -49,14 +49,14 @@ func RequiredGroups(version string, state map[string]any) []string {
 	return nil
 }
 
-// MissingGroups returns the RequiredGroups that a member does not show, apart from one whose report a single server may have lost.
-func MissingGroups(m api.Member, version string, state map[string]any) []string {
-	missing := slices.DeleteFunc(RequiredGroups(version, state), func(name string) bool {
+// MissingGroups returns the RequiredGroups that a member does not show, apart from one whose report the only member may have lost.
+func MissingGroups(m api.Member, required []string, isOnly bool) []string {
+	missing := slices.DeleteFunc(slices.Clone(required), func(name string) bool {
 		_, isShown := m.RaftGroups[name]
 		return isShown
 	})
 
-	if StartMode(state) == StandaloneMode && len(missing) == 1 && missing[0] != instanceGroup {
+	if isOnly && len(missing) == 1 && missing[0] != instanceGroup && missing[0] != groupOf14 {
 		return nil
 	}
 
@@ -79,15 +79,16 @@ func DoubtfulGroups(m api.Member) string {
 func addMissingGroups(ctx context.Context, node wire.HTTPOptions, listed []api.Member) {
 	state := sync.OnceValue(func() map[string]any { return State(ctx, node) })
 	ofAnyCluster := map[string]any{"startup_mode": ClusterMode}
+	isOnly := len(listed) == 1
 
 	for i, m := range listed {
 		version := m.Version
-		if version == "" && len(listed) == 1 { // in a cluster, that is a member which has not reported yet
+		if version == "" && isOnly { // in a cluster, that is a member which has not reported yet
 			version, _ = state()["version"].(string)
 		}
 
-		if len(MissingGroups(m, version, ofAnyCluster)) > 0 {
-			listed[i].MissingGroups = MissingGroups(m, version, state())
+		if len(MissingGroups(m, RequiredGroups(version, ofAnyCluster), isOnly)) > 0 {
+			listed[i].MissingGroups = MissingGroups(m, RequiredGroups(version, state()), isOnly)
 		}
 	}
 }

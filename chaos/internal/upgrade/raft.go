@@ -72,18 +72,17 @@ func (o *Observer) Groups(ctx context.Context) (groups Groups) {
 	return groups
 }
 
-// unseenGroups returns the groups that fewer members show as working than before, although the servers must still have them.
+// unseenGroups returns the groups that fewer members show as working than before, although the servers must still have them. A single
+// member can lose the report of a group at each start, so only its api.Member.MissingGroups count.
 func (o *Observer) unseenGroups(ctx context.Context, now workingGroups) []string {
-	fewer := slices.DeleteFunc(slices.Sorted(maps.Keys(o.working)), func(name string) bool { return now[name] >= o.working[name] })
+	fewer := slices.DeleteFunc(slices.Sorted(maps.Keys(o.working)), func(name string) bool {
+		return now[name] >= o.working[name] || o.working[name] == 1
+	})
 	if len(fewer) == 0 {
 		return nil
 	}
 
 	state := members.State(ctx, o.Addresses()[0])
-	if members.StartMode(state) == members.StandaloneMode { // its one entry has the groups that are missing, and it may lack others
-		return nil
-	}
-
 	return slices.DeleteFunc(fewer, func(name string) bool { return now[name] == 0 && rightlyLacks(state, name) })
 }
 

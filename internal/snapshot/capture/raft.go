@@ -17,15 +17,15 @@ import (
 // readRaftGroups records the data of naming as unread if its Raft groups do not work at the node, because the node then lists what it
 // happens to have without any error. This comes before those lists, which a leader that is elected later cannot repair.
 func (r *reader) readRaftGroups(ctx context.Context) {
-	state := members.State(ctx, r.node.HTTPOptions())
-	if len(members.RequiredGroups(r.state.Version(), state)) == 0 {
+	required := members.RequiredGroups(r.state.Version(), members.State(ctx, r.node.HTTPOptions()))
+	if len(required) == 0 {
 		return
 	}
 
 	var stopped map[string]string
 	var doubt error
 	poll.Until(ctx, client.RetryTime, client.RetryPause, func() bool { // an election takes a moment
-		stopped, doubt = r.stoppedGroups(ctx, state)
+		stopped, doubt = r.stoppedGroups(ctx, required)
 		return len(stopped) == 0
 	})
 	if len(stopped) == 0 {
@@ -44,7 +44,7 @@ func (r *reader) readRaftGroups(ctx context.Context) {
 
 // stoppedGroups returns only groups of naming, because a node whose group for configurations has stopped fails to read them. doubt says
 // why a required group is neither known to work nor known to have stopped.
-func (r *reader) stoppedGroups(ctx context.Context, state map[string]any) (stopped map[string]string, doubt error) {
+func (r *reader) stoppedGroups(ctx context.Context, required []string) (stopped map[string]string, doubt error) {
 	decode := func(a api.Answer, _ map[string]string) (api.Member, error) {
 		self := a.Self()
 		return self, client.Require(self.Address != "", "a member")
@@ -55,7 +55,10 @@ func (r *reader) stoppedGroups(ctx context.Context, state map[string]any) (stopp
 	}
 
 	self.State = "UP" // it has just answered
-	self.MissingGroups = members.MissingGroups(self, r.state.Version(), state)
+	if len(members.MissingGroups(self, required, false)) > 0 {
+		isOnly := len(members.List(ctx, r.node.HTTPOptions())) == 1
+		self.MissingGroups = members.MissingGroups(self, required, isOnly)
+	}
 	if text := members.DoubtfulGroups(self); text != "" {
 		doubt = errors.New(text)
 	}

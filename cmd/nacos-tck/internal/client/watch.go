@@ -104,7 +104,8 @@ func (f *watchFlags) run(c *cobra.Command, command []string) error {
 	}
 	return runAndReport(c, &f.ResultFlags, checks, func(out results) (*reports.Log, error) {
 		if f.Out != "" {
-			file, err := os.Create(filepath.Join(f.Out, applicationLog))
+			// Applications log the configurations that they get, which can be those of a snapshot.
+			file, err := os.OpenFile(filepath.Join(f.Out, applicationLog), os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 			if err != nil {
 				return nil, exit.Usage("--out: %w", err)
 			}

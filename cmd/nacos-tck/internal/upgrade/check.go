@@ -247,7 +247,7 @@ func (f *checkFlags) read(c *cobra.Command) (plan.Deployment, error) {
 			return nil
 		}
 		// The contents stay in memory. A release can refuse one for its size.
-		options := capture.Options{Rate: f.rate, Contents: true, Skip: redact.IsOfTests, Progress: cli.Notifier(c)}
+		options := capture.Options{Rate: f.rate, Contents: true, NeedsAllGroups: true, Skip: redact.IsOfTests, Progress: cli.Notifier(c)}
 		data, err := capture.Take(c.Context(), servers.Source.Target().All()[:1], options)
 		d.Data = &data
 		if err == nil {
