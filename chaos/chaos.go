@@ -40,6 +40,7 @@ type Options struct {
 	// PersistentWrites lets clients write persistent instances during an upgrade from 1.x, which can stop Raft on all nodes.
 	PersistentWrites bool
 	// Disposable lets the clients publish configurations on a running cluster whose other configurations a restart could then hide.
+	// It also lets a watched upgrade begin although the configurations could not be saved.
 	Disposable bool
 	// To is the version that all nodes must have after Upgrade. Without it, any other version than before will do.
 	To string

@@ -45,7 +45,7 @@ func (r *runner) runUpgrade(ctx context.Context) error {
 		Restarts: isRehearsal && r.restartKind() != "", Limits: limitsOf(upgradeScenario, r.line()),
 		To: r.To, ReadOnly: r.ReadOnly, PersistentWrites: r.PersistentWrites, Rate: r.Rate, Wait: r.Wait,
 		Freeze: r.Freeze, NoRepair: r.NoRepair, Unwritten: r.Unwritten, Snapshot: r.Snapshot, SnapshotDir: snapshotDir,
-		Unsupported: r.Unsupported, RunChecks: runChecks, Command: r.Header.Command,
+		Unsupported: r.Unsupported, RunChecks: runChecks, Command: r.Header.Command, Disposable: r.Disposable,
 	}, r.rec)
 }
 

@@ -2,6 +2,7 @@ package chaos_test
 
 import (
 	"encoding/json"
+	"net/http"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -101,4 +102,26 @@ func TestNoUpgradeBeginsWithoutItsSnapshot(t *testing.T) {
 	run := c.run(t)
 	g.Expect(run.Exit).To(Equal(reports.ExitFailed), console(run))
 	g.Expect(inOneLine(run)).To(ContainSubstring("your data could not be saved"))
+}
+
+func TestNoUpgradeBeginsWithoutTheConfigurations(t *testing.T) {
+	t.Parallel()
+	for _, isDisposable := range []bool{false, true} {
+		hasBegun := false
+		c := upgradeCase{from: "2.2", script: func(*site) { hasBegun = true }}
+		c.before = func(s *site) {
+			s.behindGateway(func(r *http.Request, a *reply) {
+				if r.URL.Query().Has("search") && strings.HasSuffix(r.URL.Path, "/cs/configs") {
+					*a = reply{status: http.StatusInternalServerError}
+				}
+			})
+		}
+		c.options = func(o *chaos.Options) {
+			o.SnapshotDir = t.TempDir()
+			o.Disposable = isDisposable
+		}
+
+		run := c.run(t)
+		NewWithT(t).Expect(hasBegun).To(Equal(isDisposable), console(run))
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"fmt"
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
@@ -35,11 +36,17 @@ func (x *examination) checkStatus(ctx context.Context) {
 // notShown is for a read of administrators that has not shown its subject. The account of a client may be refused, and a gateway or
 // another implementation may lack the route. Any other answer may hide a problem.
 func (x *examination) notShown(ctx context.Context, subject string, request func(*api.Version) api.Request) {
-	for _, v := range []*api.Version{api.V3, api.V1} {
+	versions := []*api.Version{api.V3, api.V1}
+	if release.Between(x.Version, "1.0.0", "3.0.0") { // a gateway may fail for a route that its server lacks
+		versions = []*api.Version{api.V1}
+	}
+
+	for _, v := range versions {
 		r := x.send(ctx, request(v))
 		hasFailed := r.IsMissing() || r.Status == http.StatusTooManyRequests || r.Status >= http.StatusInternalServerError
-		isIncomplete := r.Status == http.StatusOK && r.JSON() != nil
-		if (hasFailed || isIncomplete) && !r.IsForbidden() && !r.LacksRoute() {
+		isPage := strings.HasPrefix(strings.TrimSpace(r.Body), "<") // a gateway can show its page for a login
+		isIncomplete := r.Status == http.StatusOK && !isPage
+		if (hasFailed || isIncomplete) && !r.HasForbiddenCode() && !r.LacksRoute() {
 			x.addUncertain(unanswered, "The server has failed to show "+subject+".", r.String(),
 				"Look for the error in nacos.log, and run doctor again. If a gateway has changed the answer, name the node itself.")
 			return

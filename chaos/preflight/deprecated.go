@@ -17,9 +17,6 @@ type Home = plan.Home
 // Node is what a running server says.
 type Node = plan.Node
 
-// Member is an entry of the member list.
-type Member = plan.Member
-
 // Deployment is what is known about the servers.
 type Deployment = plan.Deployment
 

@@ -20,6 +20,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/test/marked"
+	"github.com/nacos-tck/nacos-tck/internal/test/marked/markedseed"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/rehearsal"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -50,7 +51,7 @@ func TestASnapshotNeverBecomesEasierToRead(t *testing.T) {
 			t.Parallel()
 			m := &markedSnapshot{WithT: NewWithT(t), t: t, out: t.TempDir()}
 			var err error
-			m.data, err = marked.Seed(rand.New(rand.NewPCG(1, 2)))
+			m.data, err = markedseed.New(rand.New(rand.NewPCG(1, 2)))
 			m.Expect(err).To(Succeed())
 
 			test(m)
@@ -174,6 +175,7 @@ func (m *markedSnapshot) inEachLine() {
 	for _, line := range testenv.Some(m.t, fixtures.Lines(), 2) {
 		m.serve(m.expectClosed, "--snapshot", m.file(), "--line", line, "--auth-cache=false")
 	}
+	m.serve(m.expectClosed, "--snapshot", m.file(), "--line", "1.4", "--auth-admin", "boss:own")
 }
 
 func (m *markedSnapshot) inLaterStarts() {

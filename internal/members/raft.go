@@ -42,21 +42,22 @@ func RequiredGroups(version string, state map[string]any) []string {
 		return nil
 	case release.Compare(version, "2.0.0") >= 0:
 		return slices.Clone(groupsOf2)
-	case release.Compare(version, "1.4.0") >= 0 && StartMode(state) == ClusterMode:
+	case release.Compare(version, "1.4.0") >= 0 && StartMode(state) != StandaloneMode:
 		return []string{groupOf14}
 	}
 
 	return nil
 }
 
-// MissingGroups returns the RequiredGroups that a member does not show, apart from one whose report the only member may have lost.
+// MissingGroups returns the RequiredGroups that a member does not show. The only member may have lost the report of one group, and
+// in 1.4 it may be a single server that hides its mode.
 func MissingGroups(m api.Member, required []string, isOnly bool) []string {
 	missing := slices.DeleteFunc(slices.Clone(required), func(name string) bool {
 		_, isShown := m.RaftGroups[name]
 		return isShown
 	})
 
-	if isOnly && len(missing) == 1 && missing[0] != instanceGroup && missing[0] != groupOf14 {
+	if isOnly && len(missing) == 1 && missing[0] != instanceGroup {
 		return nil
 	}
 
@@ -78,7 +79,6 @@ func DoubtfulGroups(m api.Member) string {
 // addMissingGroups completes the member list of a node. It asks for the state only if a member may lack a group.
 func addMissingGroups(ctx context.Context, node wire.HTTPOptions, listed []api.Member) {
 	state := sync.OnceValue(func() map[string]any { return State(ctx, node) })
-	ofAnyCluster := map[string]any{"startup_mode": ClusterMode}
 	isOnly := len(listed) == 1
 
 	for i, m := range listed {
@@ -87,7 +87,7 @@ func addMissingGroups(ctx context.Context, node wire.HTTPOptions, listed []api.M
 			version, _ = state()["version"].(string)
 		}
 
-		if len(MissingGroups(m, RequiredGroups(version, ofAnyCluster), isOnly)) > 0 {
+		if len(MissingGroups(m, RequiredGroups(version, nil), isOnly)) > 0 {
 			listed[i].MissingGroups = MissingGroups(m, RequiredGroups(version, state()), isOnly)
 		}
 	}

@@ -2,6 +2,7 @@ package snapshot
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/permission"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -22,6 +23,21 @@ func (s Snapshot) Logins() (ofClients, ofAdministrators, isKnown bool) {
 	ofAdministrators = results[ListUsers] == Refused || results[SearchConfigs] == Refused
 
 	return ofClients, ofAdministrators, len(results) > 0
+}
+
+// WasOpen reports whether the server has let anybody read its configurations, and has refused no read without a login. A seed that
+// someone wrote is of no server, and counts as open.
+func (s Snapshot) WasOpen() bool {
+	ofClients, ofAdministrators, _ := s.Logins()
+
+	return s.Seed.Snapshot == nil || (s.About().Anonymous[ReadConfigs] == Allowed && !ofClients && !ofAdministrators)
+}
+
+// HasAdministrator reports whether the data replaces the account with which a server starts, and whose password is published.
+func (s Snapshot) HasAdministrator() bool {
+	hasUser := slices.ContainsFunc(s.Users, func(u seed.User) bool { return u.Name == Administrator })
+
+	return hasUser && slices.Contains(s.Roles, seed.Role{Role: AdministratorRole, User: Administrator})
 }
 
 // The administrator that servers create by themselves before 2.4, and on request since then.

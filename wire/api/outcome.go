@@ -56,6 +56,12 @@ func (a Answer) IsForbidden() bool {
 	return a.Status == http.StatusUnauthorized || a.Status == http.StatusForbidden
 }
 
+// HasForbiddenCode reports whether the body has the status of a refusal as its code. Some gateways refuse in that way, with status 200.
+func (a Answer) HasForbiddenCode() bool {
+	code, _ := a.JSON()["code"].(float64)
+	return code == http.StatusUnauthorized || code == http.StatusForbidden
+}
+
 // LacksRoute reports whether the server does not have the route, or has it switched off.
 func (a Answer) LacksRoute() bool {
 	if a.Status == http.StatusNotFound {

@@ -53,11 +53,11 @@ type Options struct {
 	// Command is the command line of the run, for the commands that it prints.
 	Command string
 
-	To, Unwritten, Snapshot, SnapshotDir         string
-	ReadOnly, PersistentWrites, Freeze, NoRepair bool
-	Unsupported                                  []string
-	Rate                                         int
-	Wait                                         time.Duration
+	To, Unwritten, Snapshot, SnapshotDir                     string
+	ReadOnly, PersistentWrites, Freeze, NoRepair, Disposable bool
+	Unsupported                                              []string
+	Rate                                                     int
+	Wait                                                     time.Duration
 }
 
 // runner records one upgrade.

@@ -3,6 +3,7 @@ package watch
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"net/http"
 	"path"
 	"slices"
@@ -10,6 +11,8 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/internal/launch"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/config"
@@ -29,6 +32,33 @@ func acceptAnyLogin(r refserver.IncomingRequest) *refserver.Failure {
 	return &refserver.Failure{Status: http.StatusOK, Message: `{"accessToken":"` + accessToken + `","tokenTtl":18000,"globalAdmin":true}`}
 }
 
+// access makes the servers ask for a login where the servers of a snapshot did, because other users of this machine reach their ports.
+// The application keeps its account, whose hash is in the snapshot. A snapshot without contents has neither secrets nor such hashes.
+func access(data seed.Seed, line behaviour.Behaviour) refserver.Option {
+	s := snapshot.Snapshot{Seed: data}
+	if s.WasOpen() || !s.About().Contents {
+		return refserver.WithRequestFilter(acceptAnyLogin)
+	}
+
+	keys := launch.NewKeys()
+	var a refserver.Authentication
+	a.Admin = true
+	a.Console = true
+	a.Hardened = true
+	a.Secret = keys.Secret
+	a.IdentityKey = launch.IdentityKey
+	a.IdentityValue = keys.Identity
+	if !s.HasAdministrator() {
+		a.Password = rand.Text()
+	}
+
+	// Only Nacos 3 can protect its API for administrators alone.
+	ofClients, _, _ := s.Logins()
+	a.Open = ofClients || s.About().Anonymous[snapshot.ReadConfigs] != snapshot.Allowed || snapshot.IsBefore(line.Server.Version, "3.0.0")
+
+	return refserver.WithAuthentication(a)
+}
+
 // startServers starts a cluster with the data of the seed.
 func (r *run) startServers() error {
 	line, err := behaviour.ForLine(behaviour.Line(r.Line))
@@ -37,7 +67,7 @@ func (r *run) startServers() error {
 	}
 	line.HealthChecks.Probes = false // persistent instances keep the health that the seed gives them
 	r.cluster, err = r.Cluster(clusterSize, refserver.WithBehaviour(line), refserver.WithPort(r.Port), refserver.WithSeed(r.Seed),
-		refserver.WithRequestFilter(acceptAnyLogin), refserver.WithFasterCluster(10))
+		access(r.Seed, line), refserver.WithFasterCluster(10))
 	if err != nil {
 		return err
 	}

@@ -102,10 +102,11 @@ func (read anonymousRead) try(ctx context.Context, anonymous *client.Client, v *
 	switch {
 	case !isAnswered:
 		return client.Unknown[string](client.AnswerError{Answer: a})
+	case a.IsForbidden() || a.HasForbiddenCode():
+		return client.Found(snapshot.Refused)
+	case a.Status == http.StatusOK && a.JSON() == nil && a.Body != "": // a gateway can show its page for a login
 	case a.Status == http.StatusOK || a.IsNotFound():
 		return client.Found(snapshot.Allowed)
-	case a.IsForbidden():
-		return client.Found(snapshot.Refused)
 	}
 
 	return client.Absent[string]()

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/crypto/bcrypt"
+
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -28,7 +30,7 @@ type exposure struct {
 // CheckExposure returns an error if the writes of the plan would make data easier to read than it was at the server of the snapshot.
 // accepted has the names of the protections that the user gives up. The text of the error has them as flags.
 func (r *Plan) CheckExposure(accepted []string) error {
-	open := slices.DeleteFunc(slices.Concat(r.lostLogins(), r.lostEncryption()), func(e exposure) bool {
+	open := slices.DeleteFunc(slices.Concat(r.lostLogins(), r.lostPassword(), r.lostEncryption()), func(e exposure) bool {
 		return slices.Contains(accepted, e.name)
 	})
 	if len(open) == 0 {
@@ -54,11 +56,13 @@ func (r *Plan) CheckExposure(accepted []string) error {
 var anonymousReads = []struct {
 	name  string
 	parts []string
+	// isOfEveryServer is false for a read that a server may lack.
+	isOfEveryServer bool
 }{
-	{snapshot.ReadConfigs, []string{snapshot.PartConfigs, snapshot.PartBetas}},
-	{snapshot.SearchConfigs, []string{snapshot.PartConfigs, snapshot.PartBetas}},
-	{snapshot.ReadInstances, []string{snapshot.PartServices}},
-	{snapshot.ListUsers, []string{snapshot.PartUsers, snapshot.PartRoles, snapshot.PartPermissions}},
+	{snapshot.ReadConfigs, []string{snapshot.PartConfigs, snapshot.PartBetas}, true},
+	{snapshot.SearchConfigs, []string{snapshot.PartConfigs, snapshot.PartBetas}, false},
+	{snapshot.ReadInstances, []string{snapshot.PartServices}, true},
+	{snapshot.ListUsers, []string{snapshot.PartUsers, snapshot.PartRoles, snapshot.PartPermissions}, false},
 }
 
 func (r *Plan) lostLogins() (all []exposure) {
@@ -73,7 +77,8 @@ func (r *Plan) lostLogins() (all []exposure) {
 		mayHaveBeenRefused := r.source.About().Anonymous[read.name] != snapshot.Allowed
 		// If the nodes disagree, one of them allows the read.
 		isAllowed := r.found.About().Anonymous[read.name] == snapshot.Allowed || disputedIn(r.found)[key]
-		mayBeAllowed := isAllowed || snapshot.IsInDoubt(r.found.About(), key)
+		isUnanswered := read.isOfEveryServer && r.found.About().Anonymous[read.name] == ""
+		mayBeAllowed := isAllowed || isUnanswered || snapshot.IsInDoubt(r.found.About(), key)
 		if !mayHaveBeenRefused || !mayBeAllowed || !r.writesAny(func(s Step) bool { return slices.Contains(read.parts, s.Kind.Part()) }) {
 			continue
 		}
@@ -89,11 +94,35 @@ func (r *Plan) lostLogins() (all []exposure) {
 
 		all = append(all, exposure{
 			name: key.String(), text: before + ", and " + after, isCertain: wasRefused && isAllowed,
-			remedy: "Turn authentication on first (nacos.core.auth.enabled), and name the administrator with --user.",
+			remedy: "Turn authentication on first (nacos.core.auth.enabled), with your own token secret and identity, and add --user.",
 		})
 	}
 
 	return all
+}
+
+// shippedPassword is that of the administrator in releases before 2.4.
+const shippedPassword = "nacos"
+
+// lostPassword is for a restore that has logged in with the published password. It tries no password that the user has not given.
+func (r *Plan) lostPassword() []exposure {
+	hasShipped := r.nodes[0].User == snapshot.Administrator && r.nodes[0].Password == shippedPassword
+	if !hasShipped || r.source.WasOpen() || !r.source.About().Contents || r.source.IsBackup() || !r.writesAny(func(Step) bool { return true }) {
+		return nil
+	}
+
+	hadShipped := slices.ContainsFunc(r.source.Users, func(u seed.User) bool {
+		return u.Name == snapshot.Administrator && bcrypt.CompareHashAndPassword([]byte(u.PasswordHash), []byte(shippedPassword)) == nil
+	})
+	if hadShipped {
+		return nil
+	}
+
+	return []exposure{{
+		name: "password of the administrator", isCertain: true,
+		text:   "the administrator of this server has the published password, which did not work at the server of the snapshot",
+		remedy: "Change that password first.",
+	}}
 }
 
 // lostEncryption is for the configurations that a server has stored encrypted, and has shown as plain text. No API shows whether a

@@ -113,7 +113,9 @@ func (c Clusters) unread(d compare.Diff) []string {
 	}
 
 	for _, u := range d.NotCompared() {
-		lines = append(lines, snapshot.DescribeUnread(u))
+		if !isOfUnreadableBetas(u) {
+			lines = append(lines, snapshot.DescribeUnread(u))
+		}
 	}
 	for _, u := range d.UnreadBefore {
 		if !snapshot.Hides(u) && c.Old.Version() == "" {
@@ -129,7 +131,7 @@ func (c Clusters) unread(d compare.Diff) []string {
 		lines = append(lines, "in the old cluster: "+snapshot.DescribeDisagreement(each))
 	}
 
-	return lines
+	return slices.Compact(lines)
 }
 
 func (c Clusters) notVisible(d compare.Diff) []string {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
@@ -31,6 +32,9 @@ func (c Clusters) findings(d compare.Diff) []finding {
 			all = append(all, finding{key: key, cause: nodesDisagree, text: "in the new cluster: " + snapshot.DescribeDisagreement(each)})
 		}
 	}
+	if slices.ContainsFunc(d.NotCompared(), isOfUnreadableBetas) {
+		all = append(all, finding{kind: "betas", cause: unreadableBetas, text: "betas: " + capture.UnreadableBetas})
+	}
 	if c.LacksRecord {
 		text := "whether both clusters have dropped copied settings: this machine has no record of a restore between these addresses"
 		if len(c.OtherRecords) > 0 {
@@ -41,6 +45,8 @@ func (c Clusters) findings(d compare.Diff) []finding {
 
 	return all
 }
+
+func isOfUnreadableBetas(u seed.Unread) bool { return u.Answer == capture.UnreadableBetas }
 
 // passwords finds the copied users who cannot log in. The same password has another hash each time that it is set, so only the record
 // of the restore that has created a user can tell a random password from a chosen one. No restore creates an administrator.

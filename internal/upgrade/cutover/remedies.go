@@ -28,6 +28,7 @@ const (
 	otherAccess
 	unlistedData
 	uncountedData
+	unreadableBetas
 	noRecord
 	unknownPassword
 )
@@ -90,6 +91,7 @@ var remedies = map[cause]remedy{
 			"Otherwise make sure that nobody has published such data, or publish it at the new cluster too",
 		isAcceptable: true,
 	},
+	unreadableBetas: {text: "betas: make sure that the old cluster has none that clients need", isAcceptable: true, isDoubt: true},
 	noRecord: {
 		text: "no record: ask on the machine that made the copies, and write the addresses as you did there. " +
 			"If you have copied the data in another way, compare the settings of your services with an earlier snapshot",

@@ -9,6 +9,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
@@ -158,5 +159,17 @@ func TestOnlyEvidenceShowsThatAPasswordIsNotRandom(t *testing.T) {
 		clusters.RandomPasswords = c.random
 
 		g.Expect(Decide(clusters).Answer).To(Equal(c.answer), name)
+	}
+}
+
+func TestOnlyBetasThatNoReadCanShowMayBeAccepted(t *testing.T) {
+	for answer, accepted := range map[string]Answer{capture.UnreadableBetas: Yes, "status 500": Unknown} {
+		g := NewWithT(t)
+		clusters := clustersOf(g, "", "")
+		clusters.Old.Seed.Snapshot.Unread = []seed.Unread{{Part: snapshot.PartBetas, Cause: snapshot.Failed, Answer: answer}}
+		g.Expect(Decide(clusters).Answer).To(Equal(Unknown))
+
+		clusters.Accepted = []string{"betas"}
+		g.Expect(Decide(clusters).Answer).To(Equal(accepted))
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/test/marked"
+	"github.com/nacos-tck/nacos-tck/internal/test/marked/markedseed"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
 
@@ -92,7 +93,7 @@ func TestNoSecretIsLeftBesideTheStandIns(t *testing.T) {
 		g.Expect(s.Write(&text)).To(Succeed())
 		return text.String()
 	}
-	secrets, err := marked.Seed(rand.New(rand.NewPCG(1, 2)))
+	secrets, err := markedseed.New(rand.New(rand.NewPCG(1, 2)))
 	g.Expect(err).To(Succeed())
 	d := Data{snapshot: snapshot.Snapshot{Seed: secrets}}
 	d.replaceHashes()

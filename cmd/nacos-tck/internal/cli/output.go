@@ -38,7 +38,7 @@ func (o *output) Write(p []byte) (int, error) {
 		return len(p), nil
 	}
 
-	_, err := io.WriteString(o.Writer, o.console.Clean(string(p)))
+	_, err := o.Writer.Write([]byte(o.console.Clean(string(p))))
 	if neterror.Is(err, syscall.EPIPE) || neterror.Is(err, syscall.EIO) {
 		o.closed = true
 		o.stop()

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
@@ -24,8 +25,7 @@ const originFile = "origin.yaml"
 // protectedOrigin returns what the copy must remember of a server that asked for a login, and nil for other data. A snapshot that
 // does not show whether its server did counts as protected. A seed that somebody has written is no copy.
 func protectedOrigin(data seed.Seed) *seed.Snapshot {
-	ofClients, ofAdministrators, isKnown := snapshot.Snapshot{Seed: data}.Logins()
-	if data.Snapshot == nil || (isKnown && !ofClients && !ofAdministrators) {
+	if (snapshot.Snapshot{Seed: data}).WasOpen() {
 		return nil
 	}
 
@@ -64,7 +64,7 @@ func (o *Options) findOrigin(data seed.Seed) error {
 // That also holds on a loopback address, which the other users of the machine reach although they cannot read the snapshot. And the login
 // alone is not enough: lines leave routes open, ship published secrets, and have an administrator whose password is published or can
 // be set by anybody.
-func (o *Options) protectCopy(data seed.Seed) {
+func (o *Options) protectCopy(data *seed.Seed) {
 	if o.State.origin == nil || (o.Auth.ModeGiven && o.Auth.Mode != "on") {
 		return
 	}
@@ -83,18 +83,18 @@ func (o *Options) protectCopy(data seed.Seed) {
 	a.Hardened = true
 	a.Secret = cmp.Or(a.Secret, secret)
 	a.Identity = cmp.Or(a.Identity, identity)
-	if a.Admin == "" && o.State.Seed != "" && !hasFirstAdministrator(data) {
-		a.Admin = launch.Administrator + ":" + rand.Text()
+	if o.State.Seed != "" && !(snapshot.Snapshot{Seed: *data}).HasAdministrator() {
+		a.Admin = cmp.Or(a.Admin, launch.Administrator+":"+rand.Text())
+
+		// Beside an administrator of another name, the account that a line ships would keep its password.
+		isNamed := slices.ContainsFunc(data.Users, func(u seed.User) bool { return u.Name == launch.Administrator })
+		if !isNamed && !strings.HasPrefix(a.Admin, launch.Administrator+":") {
+			data.Users = append(data.Users, seed.User{Name: launch.Administrator, Password: rand.Text()})
+		}
 	}
 	o.Auth = a
 
 	fmt.Fprintln(o.Stderr, "This is a copy of a protected server, so it needs a login.")
-}
-
-// hasFirstAdministrator reports whether a seed replaces the account with which a line starts.
-func hasFirstAdministrator(data seed.Seed) bool {
-	hasUser := slices.ContainsFunc(data.Users, func(u seed.User) bool { return u.Name == snapshot.Administrator })
-	return hasUser && slices.Contains(data.Roles, seed.Role{Role: snapshot.AdministratorRole, User: snapshot.Administrator})
 }
 
 // dumpHeader describes the dump of a protected copy as a snapshot, so that what starts from the dump is protected too.

@@ -16,7 +16,7 @@ func TestTheVariablesOfTheImageDoNotOpenACopy(t *testing.T) {
 		variables = append(variables, tagVariable+"=v2.3.2", "BASE_DIR="+t.TempDir(), "NACOS_AUTH_ENABLE=false", "NACOS_AUTH_TOKEN=published")
 		g.Expect(o.readImageVariables(variables, func(string) bool { return false })).To(Succeed())
 
-		o.protectCopy(seed.Seed{})
+		o.protectCopy(&seed.Seed{})
 		return o.Auth
 	}
 

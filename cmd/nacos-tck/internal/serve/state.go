@@ -30,7 +30,7 @@ func (o *Options) stateOptions() ([]refserver.Option, error) {
 	if err := o.findOrigin(data); err != nil {
 		return nil, err
 	}
-	o.protectCopy(data)
+	o.protectCopy(&data)
 
 	return []refserver.Option{refserver.WithSeed(data)}, nil
 }

@@ -21,7 +21,7 @@ func (o *Options) suggestions(t *fixtures.Target, line behaviour.Behaviour) stri
 		return b.String()
 	}
 	if o.State.origin != nil && o.Auth.Mode == "on" {
-		return "The users of a snapshot with --contents keep their passwords, and --auth-admin name:password adds an administrator.\n" +
+		return "Users keep their passwords if the snapshot has the hashes, and --auth-admin name:password adds an administrator.\n" +
 			"With --auth off, everybody who reaches the server can read the copy.\n"
 	}
 	b.WriteString("Try:\n")

@@ -3,6 +3,7 @@
 package snapshot
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -13,11 +14,14 @@ import (
 	"testing/synctest"
 
 	. "github.com/onsi/gomega"
+	"golang.org/x/crypto/bcrypt"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/internal/test/failing"
 	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 const secret = "made-up-secret"
@@ -135,6 +139,43 @@ func TestManyConfigurationsWaitForAClusterThatGetsARaftSnapshot(t *testing.T) {
 			} else {
 				s.Expect(err).To(Succeed(), "%v", c)
 			}
+		})
+	}
+}
+
+func TestThePageOfAGatewayIsNoAnswerWithoutALogin(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newSite(t)
+		s.start("old", "2.5", configs("a"), answering("nacos-tck-anonymous", http.StatusOK, "<html>Sign in</html>"))
+		server := s.start("new", "2.5", "{}")
+
+		s.Expect(s.copyAll()).To(Equal(reports.ExitInconclusive))
+		s.Expect(server.Configs()).To(BeEmpty())
+	})
+}
+
+func TestARestoreNeedsAnAnswerWithoutALogin(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newSite(t)
+		s.start("new", "2.5", "{}", answering("nacos-tck-anonymous", http.StatusBadRequest, ""))
+
+		s.Expect(s.restore(takenWith("refused", configs("a")))).To(Equal(reports.ExitInconclusive))
+	})
+}
+
+func TestARestoreDoesNotFallBackToThePublishedPassword(t *testing.T) {
+	for password, isRefused := range map[string]bool{"nacos": false, "own": true} {
+		synctest.Test(t, func(t *testing.T) {
+			s := newSite(t)
+			s.start("new", "2.5", "users: [{name: nacos, password: nacos}]", answering("nacos-tck-anonymous", http.StatusForbidden, ""))
+			s.nodes["new"].User = "nacos"
+			s.nodes["new"].Password = "nacos"
+			hash, err := bcrypt.GenerateFromPassword([]byte(password), bcrypt.MinCost)
+			s.Expect(err).To(Succeed())
+
+			err = s.restoreError(takenWith("refused", fmt.Sprintf("%s\nusers: [{name: nacos, passwordHash: %q}]", configs("a"), hash)))
+
+			s.Expect(errors.Is(err, restore.ErrExposed)).To(Equal(isRefused), "%v", err)
 		})
 	}
 }

@@ -1,6 +1,7 @@
 package upgrade
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -8,11 +9,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // announceWrites says what the run will do to the servers of the user, and asks on a terminal.
@@ -28,7 +31,7 @@ func (r *Run) announceWrites(c *cobra.Command, nodes []*fixtures.Target) error {
 	return r.confirm(c, "nacos-tck will write test data and accounts to your servers; --read-only writes nothing.")
 }
 
-// warnOfProblems says what the plan knows against a watched upgrade. It asks on a terminal if the run will start a command.
+// warnOfProblems says what the plan knows against a watched upgrade. The run starts a command only after a yes.
 func (r *Run) warnOfProblems(c *cobra.Command, servers *target.Servers) error {
 	if r.Spec.IsOwned() {
 		return nil
@@ -40,22 +43,31 @@ func (r *Run) warnOfProblems(c *cobra.Command, servers *target.Servers) error {
 		return nil
 	}
 
+	if !r.Yes && !r.canAsk(c) {
+		return exit.With(reports.ExitFailed, errors.New("the upgrade was not started, because it has known problems and nobody can be asked: "+
+			"if your command takes the steps that solve them, add --yes"))
+	}
+
 	return r.confirm(c, "This upgrade has known problems, which nacos-tck upgrade check lists.")
+}
+
+// canAsk is false for a job in the background, which would be stopped for reading from the terminal. It is also false if the output goes
+// to a file, because nobody is reading along.
+func (r *Run) canAsk(c *cobra.Command) bool {
+	return cli.IsTerminal(r.Stdin) && !isInBackground() && (cli.IsTerminal(c.ErrOrStderr()) || isPipe(r.Output))
 }
 
 // confirm asks whether to go on, if somebody can answer. subject repeats in one line what the output has said.
 func (r *Run) confirm(c *cobra.Command, subject string) error {
-	// A job in the background would be stopped for reading from the terminal.
-	if r.Yes || !cli.IsTerminal(r.Stdin) || isInBackground() {
+	if r.Yes || !r.canAsk(c) {
 		return nil
 	}
-	switch terminal := r.Stdin.(*os.File); {
-	case cli.IsTerminal(c.ErrOrStderr()):
+
+	terminal := r.Stdin.(*os.File)
+	if cli.IsTerminal(c.ErrOrStderr()) {
 		return cli.Confirm(c.Context(), terminal, c.ErrOrStderr())
-	case isPipe(r.Output):
-		return askBesidePipe(c, terminal, subject)
 	}
-	return nil // the output goes to a file, so nobody is reading along
+	return askBesidePipe(c, terminal, subject)
 }
 
 func isPipe(f *os.File) bool {

@@ -78,7 +78,7 @@ func (f *upgradeFlags) registerModes(c *cobra.Command) {
 	})
 	f.Target.AddGroup(c, "Watching your upgrade", func(flags *pflag.FlagSet) {
 		flags.BoolVar(&r.ReadOnly, "read-only", false, "write nothing to --target: no test data, no users, roles or permissions")
-		flags.BoolVar(&r.Disposable, "disposable", false, "also publish with embedded storage, where a restart can then hide your configurations")
+		flags.BoolVar(&r.Disposable, "disposable", false, "go on if your configurations cannot be saved, and publish where a restart can hide them")
 		flags.BoolVar(&r.Yes, "yes", false, "do not ask on a terminal before the first write, or an upgrade with known problems")
 		flags.IntVar(&r.Rate, "read-rate", capture.DefaultRate,
 			"most `requests` per second to each node of --target for your data; 0 for no limit")

@@ -83,8 +83,6 @@ func (r Request) checkWatching(s target.Spec) error {
 		return exit.Usage("--no-repair: expected a rehearsal, found --target: a watched upgrade repairs nothing")
 	case r.ReadOnly && r.PersistentWrites:
 		return exit.Usage("expected --read-only or --persistent-writes, found both")
-	case r.ReadOnly && r.Disposable:
-		return exit.Usage("expected --read-only or --disposable, found both")
 	case len(r.Command) == 0:
 		return nil
 	}

@@ -1,4 +1,5 @@
-package marked
+// Package markedseed makes a snapshot whose secrets package marked can find.
+package markedseed
 
 import (
 	"fmt"
@@ -7,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/marked"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
 
@@ -16,10 +18,10 @@ var namesOfSeed = strings.Fields(`Namespace.ID Namespace.Name Service.Namespace 
 	Config.Namespace Config.Group Config.DataID Config.Beta Config.Tag Config.Type Config.AppName User.Name Role.Role Role.User
 	Permission.Role Permission.Resource Permission.Action Capacity.Namespace Capacity.Group Switch.Entry`)
 
-// Seed returns the snapshot of a server with a login. It has a secret in each field that can hold one, or else an error names that field.
-func Seed(random *rand.Rand) (seed.Seed, error) {
-	secret := func() string { return Secret(random, Without(",:|=& ")) }
-	short := func() *string { return new(Mark + fmt.Sprint(random.Uint32())) }
+// New returns the snapshot of a server with a login. It has a secret in each field that can hold one, or else an error names that field.
+func New(random *rand.Rand) (seed.Seed, error) {
+	secret := func() string { return marked.Secret(random, marked.Without(",:|=& ")) }
+	short := func() *string { return new(marked.Mark + fmt.Sprint(random.Uint32())) }
 	metadata := func() map[string]string {
 		return map[string]string{"key": secret(), "preserved.register.source": secret(), "preserved.heart.beat.timeout": "15000"}
 	}
@@ -53,7 +55,7 @@ func Seed(random *rand.Rand) (seed.Seed, error) {
 		},
 		Users: []seed.User{
 			{Name: "alice", Password: *short()},
-			{Name: "bob", PasswordHash: "$2a$04$" + strings.Repeat(Mark, 13) + "."},
+			{Name: "bob", PasswordHash: "$2a$04$" + strings.Repeat(marked.Mark, 13) + "."},
 			{Name: "carol", PasswordFingerprint: "sha256:" + *short()},
 		},
 		Switches: []seed.Switch{{Entry: "limitedUrlMap", Value: "/" + *short() + ":429"}},
@@ -62,7 +64,7 @@ func Seed(random *rand.Rand) (seed.Seed, error) {
 	isMarked := markedFields(s)
 	for _, field := range textFields(reflect.TypeFor[seed.Seed]()) {
 		if !isMarked[field] && !slices.Contains(namesOfSeed, field) {
-			return s, fmt.Errorf("expected a secret in %s of marked.Seed, or that field in namesOfSeed", field)
+			return s, fmt.Errorf("expected a secret in %s of markedseed.New, or that field in namesOfSeed", field)
 		}
 	}
 	return s, nil
@@ -95,7 +97,7 @@ func markedFields(s seed.Seed) map[string]bool {
 	visit = func(v reflect.Value, name string) {
 		switch v.Kind() {
 		case reflect.String:
-			isMarked[name] = isMarked[name] || Find(v.String()) != ""
+			isMarked[name] = isMarked[name] || marked.Find(v.String()) != ""
 		case reflect.Pointer:
 			visit(v.Elem(), name)
 		case reflect.Slice, reflect.Map:
