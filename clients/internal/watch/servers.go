@@ -44,7 +44,6 @@ func access(data seed.Seed, line behaviour.Behaviour) refserver.Option {
 	var a refserver.Authentication
 	a.Admin = true
 	a.Console = true
-	a.Hardened = true
 	a.Secret = keys.Secret
 	a.IdentityKey = launch.IdentityKey
 	a.IdentityValue = keys.Identity
@@ -55,6 +54,7 @@ func access(data seed.Seed, line behaviour.Behaviour) refserver.Option {
 	// Only Nacos 3 can protect its API for administrators alone.
 	ofClients, _, _ := s.Logins()
 	a.Open = ofClients || s.About().Anonymous[snapshot.ReadConfigs] != snapshot.Allowed || snapshot.IsBefore(line.Server.Version, "3.0.0")
+	a.Hardened = a.Open
 
 	return refserver.WithAuthentication(a)
 }
