@@ -54,13 +54,11 @@ func (s *site) behindGateway(change func(*http.Request, *reply)) {
 
 func proxyTo(node *fixtures.Target, change func(*http.Request, *reply)) http.Handler {
 	return &httputil.ReverseProxy{
-		Director: func(r *http.Request) {
-			r.URL.Scheme = "http"
-			r.URL.Host = node.HTTP
-			r.Header.Del("Accept-Encoding")
-			if r.Header.Get("X-Forwarded-For") == "" {
-				r.Header["X-Forwarded-For"] = nil
-			}
+		Rewrite: func(r *httputil.ProxyRequest) {
+			r.Out.URL.Scheme = "http"
+			r.Out.URL.Host = node.HTTP
+			r.Out.Header.Del("Accept-Encoding")
+			r.Out.Header["X-Forwarded-For"] = r.In.Header["X-Forwarded-For"]
 		},
 		Transport: &http.Transport{
 			DisableKeepAlives: true, DisableCompression: true,

@@ -71,7 +71,7 @@ func TestTheNewFolderIsAsClosedAsTheOldFolder(t *testing.T) {
 	}
 	c.enter(0, `mkdir -p "$OLD/logs" "$NEW/logs" && chmod -R a+rX `+c.dir+` && close_new`)
 	if mode("")&0o001 == 0 {
-		t.Skip("others cannot enter the temporary folder")
+		testenv.Missing(t, "a temporary folder that others can enter")
 	}
 
 	c.enter(0, `chmod 750 "$OLD/conf" && chmod 700 "$OLD/logs" && prepare_node_1`)

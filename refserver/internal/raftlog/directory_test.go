@@ -42,9 +42,6 @@ func TestUnusableDirectories(t *testing.T) {
 
 func TestOnlyTheOwnerReadsTheFilesOfAMember(t *testing.T) {
 	t.Parallel()
-	if runtime.GOOS == "windows" {
-		t.Skip("Windows has no such permissions")
-	}
 	dir := t.TempDir()
 	if err := os.Mkdir(filepath.Join(dir, "snapshots"), 0o755); err != nil { // as an earlier release has left it
 		t.Fatal(err)
@@ -58,7 +55,7 @@ func TestOnlyTheOwnerReadsTheFilesOfAMember(t *testing.T) {
 
 	entries, _ := os.ReadDir(dir)
 	for _, entry := range entries {
-		if info, err := entry.Info(); err != nil || info.Mode()&0o077 != 0 {
+		if info, err := entry.Info(); err != nil || (info.Mode()&0o077 != 0 && runtime.GOOS != "windows") {
 			t.Errorf("expected only the owner to have access to %s, found %v, %v", entry.Name(), info, err)
 		}
 	}

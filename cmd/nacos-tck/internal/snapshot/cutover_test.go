@@ -43,7 +43,7 @@ services: [{name: web, ephemeral: true, protectThreshold: 0.6, metadata: {owner:
 		lost := s.cutover()
 		s.Expect(lost.Differences).To(ConsistOf(HaveSuffix("gone from both clusters: metadata owner, protectThreshold")))
 
-		s.command.AcceptedLosses = append(unlisted, "service settings of web")
+		s.command.AcceptedLosses = append(s.command.AcceptedLosses, "service settings of web")
 		s.Expect(s.cutover().Answer).To(Equal(cutover.Yes))
 		s.command.AcceptedLosses = unlisted
 

@@ -3,16 +3,12 @@ package upgrade
 import (
 	"os"
 	"path/filepath"
-	"runtime"
 	"testing"
 
 	. "github.com/onsi/gomega"
 )
 
 func TestTheSnapshotGoesToAPrivateDirectoryOutsideTheResults(t *testing.T) {
-	if runtime.GOOS != "linux" {
-		t.Skip("only Linux takes the cache directory from XDG_CACHE_HOME")
-	}
 
 	// All paths are below the directory of the test, in which link leads to results.
 	for name, c := range map[string]struct{ cache, temp, out, want string }{
