@@ -120,8 +120,9 @@ func (n *Node) open(c Config) error {
 		return err
 	}
 	n.transport = raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
-		Stream: streams{stream, n}, MaxPool: 3, Timeout: raftTimeout, Logger: conf.Logger,
-		MaxRPCsInFlight: 1, // more can block replication for ever after a rejected entry (raft 1.8.0)
+		Stream: streams{stream, n}, MaxPool: 3, Timeout: raftTimeout,
+		Logger:          hclog.NewNullLogger(), // its goroutines outlive Close, and would then log each connection that has ended
+		MaxRPCsInFlight: 1,                     // more can block replication for ever after a rejected entry (raft 1.8.0)
 	})
 	if err := n.bootstrap(*conf, c); err != nil {
 		return err
