@@ -12,6 +12,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -54,10 +55,15 @@ func (f *fragile) run(t *testing.T, args ...string) result {
 	return run(t, append(args, f.flags...)...)
 }
 
-// withRaftGroup returns the member list of a cluster of one node.
+// withRaftGroup returns the member list of a cluster of one node, which has this group beside those that 2.x must have.
 func withRaftGroup(name string) map[string]string {
+	var groups []string
+	for _, group := range append(members.RequiredGroups("2.5.1", nil), name) {
+		groups = append(groups, `"`+group+`":{"leader":"nacos-0:7848"}`)
+	}
+
 	return map[string]string{"/cluster/node/list": `{"code":0,"data":[{"address":"nacos-0:8848","state":"UP","extendInfo":` +
-		`{"version":"2.5.1","raftMetaData":{"metaDataMap":{"` + name + `":{"leader":"nacos-0:7848"}}}}}]}`}
+		`{"version":"2.5.1","raftMetaData":{"metaDataMap":{` + strings.Join(groups, ",") + `}}}}]}`}
 }
 
 func TestNoCommandPublishesABetaOnEmbeddedStorage(t *testing.T) {

@@ -86,7 +86,8 @@ func TestAMoveEndsWhenTheDataIsEqualAndTheLastClientHasLeft(t *testing.T) {
 
 	copyAll("--catch-up")
 	send(api.V1.Deregister(provider))
-	NewWithT(t).Eventually(func() string { return run(t, "upgrade", "cutover", old, now).stdout }, "1m").Should(ContainSubstring("off? Yes"))
+	cutover := []string{"upgrade", "cutover", old, now, "--accept-loss", "tag variants", "--accept-loss", "betas without a released configuration"}
+	NewWithT(t).Eventually(func() string { return run(t, cutover...).stdout }, "1m").Should(ContainSubstring("off? Yes"))
 	run(t, "upgrade", "cutover", old, old).check(t, reports.ExitUsage, "expected two clusters")
 }
 
