@@ -1,7 +1,6 @@
 package chaos_test
 
 import (
-	"encoding/json"
 	"fmt"
 	"maps"
 	"net/http"
@@ -13,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/jsonpart"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -206,13 +206,12 @@ func omissionsIn(bad, good answers) (all []omission) {
 
 		paths := map[string]bool{}
 		for _, a := range bad[read] {
-			var value any
-			if json.Unmarshal([]byte(a.body), &value) == nil {
-				addPaths(paths, "", value)
+			for _, path := range jsonpart.All(a.body) {
+				paths[path] = true
 			}
 		}
 		for _, path := range slices.Sorted(maps.Keys(paths)) {
-			all = append(all, omission{name: "no " + path, reads: []string{read}, apply: func(a *reply) { a.body = without(a.body, path) }})
+			all = append(all, omission{name: "no " + path, reads: []string{read}, apply: func(a *reply) { a.body = jsonpart.Without(a.body, path) }})
 		}
 	}
 
@@ -232,62 +231,6 @@ func omissionsOfAnswer(good answers, reads ...string) (all []omission) {
 		all = append(all, omission{name: fmt.Sprint("only the status ", status), reads: reads, apply: func(a *reply) { *a = reply{status: status} }})
 	}
 	return append(all, omission{name: "an empty object", reads: reads, apply: func(a *reply) { a.body = "{}" }})
-}
-
-// The steps of a path that are no properties. A path that ends with eachElement leaves its list empty.
-const eachElement, lastElement = "*", "last"
-
-// addPaths adds the path of each part of a JSON value, such as /data/*/state.
-func addPaths(paths map[string]bool, path string, value any) {
-	switch value := value.(type) {
-	case map[string]any:
-		for name, property := range value {
-			paths[path+"/"+name] = true
-			addPaths(paths, path+"/"+name, property)
-		}
-	case []any:
-		for _, element := range value {
-			paths[path+"/"+eachElement] = true
-			addPaths(paths, path+"/"+eachElement, element)
-		}
-		if len(value) > 1 {
-			paths[path+"/"+lastElement] = true
-		}
-	}
-}
-
-func without(body, path string) string {
-	var value any
-	decoder := json.NewDecoder(strings.NewReader(body))
-	decoder.UseNumber()
-	if decoder.Decode(&value) != nil {
-		return body
-	}
-
-	text, _ := json.Marshal(remove(value, strings.Split(path, "/")[1:])) // it was JSON
-	return string(text)
-}
-
-func remove(value any, path []string) any {
-	switch value := value.(type) {
-	case map[string]any:
-		if property, has := value[path[0]]; has && len(path) > 1 {
-			value[path[0]] = remove(property, path[1:])
-		} else {
-			delete(value, path[0])
-		}
-	case []any:
-		switch {
-		case path[0] == lastElement:
-			return value[:max(len(value)-1, 0)]
-		case len(path) == 1:
-			return []any{}
-		}
-		for i := range value {
-			value[i] = remove(value[i], path[1:])
-		}
-	}
-	return value
 }
 
 func TestRaftGroupsThatAreNoLongerShownDoNotPass(t *testing.T) {

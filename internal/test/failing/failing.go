@@ -20,6 +20,7 @@ import (
 	"testing/synctest"
 
 	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/test/jsonpart"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )
@@ -40,6 +41,9 @@ const (
 
 // Failure is one request that fails each time, on all its pages. The zero value is no failure.
 type Failure struct{ Request, How string }
+
+// IsOmission is true if the answer only lacks a property, which the reader may not need.
+func (f Failure) IsOmission() bool { return strings.HasPrefix(f.How, without) }
 
 // Proxy stands before the nodes of one run.
 type Proxy struct {
@@ -136,7 +140,7 @@ func (p *Proxy) pass(request string, body []byte) []byte {
 
 	if p.Failure.Request == request {
 		if path, isOmission := strings.CutPrefix(p.Failure.How, without); isOmission {
-			body, _ = omit(body, path)
+			body = []byte(jsonpart.Without(string(body), path))
 		} else {
 			body, _ = shorten(body, p.Failure.How)
 		}
@@ -149,9 +153,10 @@ func (p *Proxy) pass(request string, body []byte) []byte {
 	if _, isList := shorten(body, shortList); isList {
 		ways = append(ways, shortList, EmptyList)
 	}
-	_, paths := omit(body, "")
-	for _, path := range paths {
-		ways = append(ways, without+path)
+	for _, path := range jsonpart.Properties(string(body)) {
+		if !strings.Contains(path, "/metadata/") { // those names are the user's
+			ways = append(ways, without+path)
+		}
 	}
 
 	for _, how := range ways {
@@ -159,37 +164,6 @@ func (p *Proxy) pass(request string, body []byte) []byte {
 	}
 
 	return body
-}
-
-// omit takes the property with a path such as "data.hosts.ip" out of an answer, in all rows. It also returns the paths of all properties.
-func omit(body []byte, omitted string) (shortened []byte, paths []string) {
-	var whole any
-	if err := json.Unmarshal(body, &whole); err != nil {
-		return body, nil
-	}
-
-	var visit func(value any, prefix string)
-	visit = func(value any, prefix string) {
-		switch value := value.(type) {
-		case []any:
-			for _, row := range value {
-				visit(row, prefix)
-			}
-		case map[string]any:
-			for name, child := range value {
-				paths = append(paths, prefix+name)
-				if prefix+name == omitted {
-					delete(value, name)
-				} else if name != "metadata" { // its keys are those of the user
-					visit(child, prefix+name+".")
-				}
-			}
-		}
-	}
-	visit(whole, "")
-	shortened, _ = json.Marshal(whole)
-
-	return shortened, paths
 }
 
 // shorten takes the last row, or all rows, out of a list that has a total.

@@ -6,7 +6,6 @@ import (
 	"maps"
 	"net/http"
 	"path/filepath"
-	"regexp"
 	"testing"
 	"testing/synctest"
 
@@ -50,10 +49,6 @@ roles: [{role: dev, user: alice}]
 permissions: [{role: dev, resource: "prod:*:*", action: r}]
 switches: [{entry: pushCacheMillis, value: "20000"}]`
 
-// likeNull matches the omissions that nobody can tell from a value that is null, because Nacos leaves such a value out,
-// or because the answer has no other null.
-var likeNull = regexp.MustCompile(`healthChecker\.(path|headers|expectedResponseCode|user|pwd|cmd)$|selector\.expression$|namespaceDesc$`)
-
 func (s *site) save(name string) (saved snapshot.Snapshot, code int) {
 	file := filepath.Join(s.t.TempDir(), "saved.yaml")
 	code = exit.Code(s.command.Save(s.t.Context(), name, file))
@@ -80,7 +75,7 @@ func TestASnapshotThatCountsAsWholeHasAllValues(t *testing.T) {
 				whole = items
 				s.Expect(code).To(BeZero(), s.out.String)
 			}
-			if code == 0 && !likeNull.MatchString(p.Failure.How) {
+			if code == 0 {
 				s.Expect(items).To(Equal(whole))
 			}
 		})

@@ -42,9 +42,14 @@ import (
 // withoutSecondCount matches the lists that Nacos counts nowhere else.
 var withoutSecondCount = regexp.MustCompile(`/auth/|1\.4 .*/subscribers`)
 
+// likeNull matches the omissions that nobody can tell from a value that is null, because Nacos leaves such a value out,
+// or because the answer has no other null.
+var likeNull = regexp.MustCompile(`healthChecker/(path|headers|expectedResponseCode|user|pwd|cmd)$|selector/expression$|namespaceDesc$`)
+
 func onEachFailure(t *testing.T, sampleSize int, run func(*testing.T, *failing.Proxy)) {
 	failing.OnEach(t, sampleSize, func(t *testing.T, p *failing.Proxy) {
-		if p.Failure.How != failing.EmptyList || !withoutSecondCount.MatchString(p.Failure.Request) {
+		looksEmpty := p.Failure.How == failing.EmptyList && withoutSecondCount.MatchString(p.Failure.Request)
+		if !looksEmpty && !likeNull.MatchString(p.Failure.How) {
 			run(t, p)
 		}
 	})
@@ -249,11 +254,16 @@ func TestNoFailureHidesAReasonAgainstTheCutover(t *testing.T) {
 			if p.IsHealthy() {
 				whole = r
 				s.Expect(r.Unread).To(BeEmpty())
-				s.Expect(r.Text()).To(And(ContainSubstring("subscribes to db"), ContainSubstring("listens to c")))
 			}
-			if len(r.Unread) == 0 {
+			if len(r.Unread) > 0 {
+				return
+			}
+
+			s.Expect(r.Differences).To(ContainElements(whole.Differences))
+			// A client is a reason also without its address or its version.
+			s.Expect(r.Text()).To(And(ContainSubstring("subscribes to db"), ContainSubstring("listens to c")))
+			if !p.Failure.IsOmission() {
 				s.Expect(r.Clients).To(Equal(whole.Clients))
-				s.Expect(r.Differences).To(ContainElements(whole.Differences))
 			}
 		})
 	}
@@ -337,7 +347,7 @@ func TestNoFailureLetsPrepareOverlookAMember(t *testing.T) {
 
 		written, err := run(nodes...)
 		switch {
-		case regexp.MustCompile(`GET .*/(catalog/|service/names|namespaces)`).MatchString(p.Failure.Request):
+		case !p.Failure.IsOmission() && regexp.MustCompile(`GET .*/(catalog/|service/names|namespaces)`).MatchString(p.Failure.Request):
 			s.Expect(err).To(isRefused)
 		case err == nil || p.IsHealthy():
 			s.Expect(written, err).To(Equal(1))
