@@ -89,7 +89,7 @@ check-generated: $(BIN)/.built ## Show that the generated code is current
 		diff -r wire/grpcpb "$$fresh" || { echo "wire/grpcpb is not what wire/*.proto gives: run make generate"; exit 1; }
 
 # Programs that were written for these commits must still compile. A file lists the accepted differences from its commit.
-RELEASES := $(foreach commit,21eaa82d f7fec1f0 372bf5b1 4b909c20 0a2cd529 658cf973 360dfed ba97177,$(commit)=tools/checkapi/accepted-$(commit).txt)
+RELEASES := $(foreach commit,6ca53ebb 21eaa82d f7fec1f0 372bf5b1 4b909c20 0a2cd529 658cf973 360dfed ba97177,$(commit)=tools/checkapi/accepted-$(commit).txt)
 .PHONY: check-api
 check-api: ## Show that importable packages are compatible with earlier releases; needs the git history
 	@$(GO) build -C tools -buildvcs=false -o $(BIN)/ ./checkapi
