@@ -43,9 +43,16 @@ func serve(t *testing.T, answers map[string]string) []wire.HTTPOptions {
 
 func TestManyConfigsOnEveryDeployment(t *testing.T) {
 	const (
-		state, list, self        = "/v1/console/server/state", "/v1/core/cluster/nodes", "/v1/core/cluster/self"
-		search, namespaces, raft = "/v1/cs/configs", "/v1/console/namespaces", "/v1/core/ops/raft"
-		none, certain, assumed   = "none", "certain", "assumed"
+		state      = "/v1/console/server/state"
+		list       = "/v1/core/cluster/nodes"
+		self       = "/v1/core/cluster/self"
+		search     = "/v1/cs/configs"
+		namespaces = "/v1/console/namespaces"
+		raft       = "/v1/core/ops/raft"
+
+		none    = "none"
+		certain = "certain"
+		assumed = "assumed"
 	)
 	type answers = map[string]string
 

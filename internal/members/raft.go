@@ -16,7 +16,7 @@ import (
 )
 
 // A member shows a Raft group only once that group has had a leader or an error. A single server that returns with another address
-// is no longer a member of its own groups, so it elects nobody, and shows no group at all. It is UP nevertheless, and lists only the
+// is no longer a member of its own groups, so it elects no leader, and shows no group at all. It is UP nevertheless, and lists only the
 // persistent data of its last Raft snapshot, if it has one. So the groups that a member shows prove nothing without the groups that
 // its release must have.
 //

@@ -22,7 +22,7 @@ func WithoutCommands(text string) string {
 	return jobCommand.ReplaceAllStringFunc(text, strings.NewReplacer("::", `:\u003a`, "[", `\u005b`).Replace)
 }
 
-// control matches the sequences with which nacos-tck clears a line or colours a word, and any other control character but for line
+// control matches the sequences with which nacos-tck clears a line or colours a word, and any other control character except line
 // breaks and tabs.
 var control = regexp.MustCompile(`\r\x1b\[K|\x1b\[(?:0|3[1-5])m|[\x00-\x08\x0b-\x1f\x7f-\x{9f}]`)
 

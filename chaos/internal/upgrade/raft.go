@@ -58,7 +58,7 @@ func (o *Observer) readGroups(ctx context.Context) (Groups, workingGroups) {
 	return groups, workingIn(listed)
 }
 
-// Groups allows for an election.
+// Groups reads the Raft groups, and waits for an election if some do not work yet.
 func (o *Observer) Groups(ctx context.Context) (groups Groups) {
 	const electionTime = 30 * time.Second
 	poll.Until(ctx, electionTime, time.Second, func() bool {

@@ -101,7 +101,7 @@ func (r *Plan) lostLogins() (all []exposure) {
 	return all
 }
 
-// shippedPassword is that of the administrator in releases before 2.4.
+// shippedPassword is the administrator's password in releases before 2.4.
 const shippedPassword = "nacos"
 
 // lostPassword is for a restore that has logged in with the published password. It tries no password that the user has not given.

@@ -42,7 +42,7 @@ import (
 // withoutSecondCount matches the lists that Nacos counts nowhere else.
 var withoutSecondCount = regexp.MustCompile(`/auth/|1\.4 .*/subscribers`)
 
-// likeNull matches the omissions that nobody can tell from a value that is null, because Nacos leaves such a value out,
+// likeNull matches the omissions that look like a value that is null, because Nacos leaves such a value out,
 // or because the answer has no other null.
 var likeNull = regexp.MustCompile(`healthChecker/(path|headers|expectedResponseCode|user|pwd|cmd)$|selector/expression$|namespaceDesc$`)
 

@@ -52,7 +52,7 @@ func (r *Run) warnOfProblems(c *cobra.Command, servers *target.Servers) error {
 }
 
 // canAsk is false for a job in the background, which would be stopped for reading from the terminal. It is also false if the output goes
-// to a file, because nobody is reading along.
+// to a file, because no user is watching.
 func (r *Run) canAsk(c *cobra.Command) bool {
 	return cli.IsTerminal(r.Stdin) && !isInBackground() && (cli.IsTerminal(c.ErrOrStderr()) || isPipe(r.Output))
 }

@@ -31,7 +31,7 @@ type Client struct {
 	GRPC wire.GRPCOptions
 	// API is the version of the API for administrators.
 	API *api.Version
-	// Version is that of the node. If it is set, reads also check that their answers have all properties of that release.
+	// Version is the release of the node. If it is set, reads also check that their answers have all properties of that release.
 	Version string
 	// Interval is the shortest time between two requests.
 	Interval time.Duration
