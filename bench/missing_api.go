@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 

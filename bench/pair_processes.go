@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/nacos-tck/nacos-tck/bench/internal/inspect"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
 // CheckProcesses returns an error if the ids of processes certainly do not belong to two servers in this order. An id of 0 names no

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
-	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

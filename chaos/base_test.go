@@ -10,7 +10,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/chaos"
-	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -53,7 +53,7 @@ func gate(t *testing.T, defect func(*behaviour.Behaviour), invariant string, bas
 	g.Expect(err).To(Succeed())
 	defer recording.Close()
 
-	again, err := chaos.Judge(recording)
+	again, err := chaos.Judge(recording, nil)
 	g.Expect(err).To(Succeed())
 	g.Expect(again.Exit).To(Equal(result.Exit))
 	g.Expect(again.Suspects).To(Equal(result.Suspects))

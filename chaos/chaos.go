@@ -17,10 +17,10 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/harm"
-	"github.com/nacos-tck/nacos-tck/internal/session/ways"
+	"github.com/nacos-tck/nacos-tck/fixtures/harm"
+	"github.com/nacos-tck/nacos-tck/fixtures/ways"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -48,22 +48,11 @@ type Options struct {
 	Path []cluster.UpgradeStep
 	// ReadOnly watches an upgrade without a write.
 	ReadOnly bool
-	// Freeze says that nobody changes the data during an upgrade, so that no publication is excused.
-	Freeze bool
-	// NoRepair leaves the known defect update-hidden-after-restart unrepaired in a rehearsal.
-	NoRepair bool
-	// Snapshot names the file with the data from before a watched upgrade, for the advice in its report. It can be empty.
-	Snapshot string
-	// SnapshotDir, unless it is empty, gets a private file with the data from before a watched upgrade, including its secrets. That
-	// file replaces Snapshot. If it cannot be written, the upgrade does not begin.
-	SnapshotDir string
+	// Watcher records and judges the scenario of an upgrade. Other scenarios need none.
+	Watcher Watcher
 	// Conformance, if not nil, runs the conformance suites with a selection. An upgrade that writes then compares their results before
 	// and after it.
 	Conformance func(context.Context, fixtures.Source, engine.Options) (*reports.Log, error)
-	// Unwritten counts the items that the servers of a rehearsal should have had, and did not get: "2 configurations".
-	Unwritten string
-	// Rate limits the requests per second and node that read the data of the user, before and after an upgrade. 0 is no limit.
-	Rate int
 	// Wait is how long a node may take to start, 0 for DefaultWait.
 	Wait time.Duration
 	// Period is the time between two reads of a list, 0 for DefaultPeriod.
@@ -110,6 +99,9 @@ const (
 func Plan(o Options) (*engine.Plan[cluster.Cluster], error) {
 	var suites []engine.Suite[cluster.Cluster]
 	for _, s := range o.Scenarios {
+		if isUpgrade(s) && o.Watcher == nil {
+			return nil, errNoWatcher
+		}
 		suites = append(suites, o.suite(s))
 	}
 	o.MaxLive = o.parallel()
@@ -189,7 +181,7 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	return assemble(log), nil
+	return assemble(log, o.Watcher), nil
 }
 
 // skipped returns a note on the selected scenarios that the cluster cannot have.

@@ -13,7 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
-	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
@@ -62,6 +62,8 @@ func console(run *reports.Run) string {
 	reports.WriteConsole(&text, run, reports.ConsoleOptions{})
 	return text.String()
 }
+
+func inOneLine(run *reports.Run) string { return strings.Join(strings.Fields(console(run)), " ") }
 
 func TestAHealthyClusterPassesEveryScenario(t *testing.T) {
 	testenv.Long(t)
@@ -134,7 +136,7 @@ func TestARecordingGivesTheSameResultsAgain(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer recording.Close()
-	again, err := chaos.Judge(recording)
+	again, err := chaos.Judge(recording, nil)
 	if err != nil || console(again) != console(run) {
 		t.Errorf("expected\n%s\nfound %v\n%s", console(run), err, console(again))
 	}

@@ -10,16 +10,15 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
-	"github.com/nacos-tck/nacos-tck/chaos/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/chaos/internal/timeline"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
-	"github.com/nacos-tck/nacos-tck/chaos/timeline"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/internal/description/readback"
+	"github.com/nacos-tck/nacos-tck/operations/readback"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // assemble returns the outcome of a run, with an overview of each scenario, and the result of an upgrade.
-func assemble(log *reports.Log) *reports.Run {
+func assemble(log *reports.Log, watcher Watcher) *reports.Run {
 	run := reports.Assemble(log)
 
 	if log.Header.Ways != nil {
@@ -50,10 +49,8 @@ func assemble(log *reports.Log) *reports.Run {
 			coverage.Add(h.ReadBack)
 		}
 
-		record, err := upgrade.Decode(h, events)
-		if err == nil && (record.Start != nil || run.Kind == reports.UpgradeRun) {
-			h.IsUpgrade = true
-			record.AddResult(run)
+		if watcher != nil {
+			watcher.AddResult(run, h, events)
 		}
 
 		if len(h.Reads) > 0 {
@@ -205,8 +202,8 @@ func firstViolation(checks []reports.CheckResult, scenario string) float64 {
 	return cmp.Or(first[reports.Unexpected], first[reports.Expected])
 }
 
-// Judge evaluates the recording of an earlier run again.
-func Judge(recording *reports.Recording) (_ *reports.Run, err error) {
+// Judge evaluates the recording of an earlier run again. The watcher can be nil if that run had no upgrade.
+func Judge(recording *reports.Recording, watcher Watcher) (_ *reports.Run, err error) {
 	log := *recording.Log
 	var checks []engine.Check
 	var timelines []string
@@ -221,8 +218,12 @@ func Judge(recording *reports.Recording) (_ *reports.Run, err error) {
 		if !c.Applies {
 			obstacle = "the cluster could not have the faults of the scenario"
 		}
-		if c.Area == upgradeScenario { // older recordings lack the data for some of these checks
-			checks = append(checks, slices.DeleteFunc(upgradeChecks(obstacle), wasNotPlanned)...)
+		if c.Area == upgradeScenario {
+			if watcher == nil {
+				return nil, errNoWatcher
+			}
+			// Older recordings lack the data for some of these checks.
+			checks = append(checks, slices.DeleteFunc(upgradeChecks(watcher, obstacle), wasNotPlanned)...)
 		}
 		timelines = append(timelines, timelineOf(c.Area))
 		checks = append(checks, slices.DeleteFunc(checksOf(c.Area, log.Header.Line, obstacle), wasNotPlanned)...)
@@ -230,5 +231,5 @@ func Judge(recording *reports.Recording) (_ *reports.Run, err error) {
 	if log.Events, err = recording.Events(timelines...); err != nil {
 		return nil, err
 	}
-	return assemble(engine.EvaluateLog(checks, &log, trust())), nil
+	return assemble(engine.EvaluateLog(checks, &log, trust()), watcher), nil
 }

@@ -47,7 +47,7 @@ func TestATimeLineHasOneClock(t *testing.T) {
 	recording, err := reports.OpenRecording(filepath.Join(dir, reports.LogFile))
 	g.Expect(err).To(Succeed())
 	defer recording.Close()
-	run, err := chaos.Judge(recording)
+	run, err := chaos.Judge(recording, nil)
 	g.Expect(err).To(Succeed())
 
 	overview := run.Timelines[0].Overview

@@ -16,8 +16,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -156,7 +156,7 @@ func (r *runner) AwaitRecovery(ctx context.Context) {
 	workload.Sleep(ctx, observation)
 }
 
-// ObservationTime implements upgrade.Scenario.
+// ObservationTime implements UpgradeScenario.
 func (r *runner) ObservationTime() time.Duration {
 	return max(time.Until(r.resumed), 0) + invariant.LimitsOf(r.line()).Observation()
 }
@@ -167,7 +167,7 @@ func (r *runner) leaves1x() bool {
 	return scenario.Has(r.scenario.Steps, cluster.Upgrade) && slices.ContainsFunc(r.Cluster.Nodes(), isOld)
 }
 
-// ShowProgress implements upgrade.Scenario.
+// ShowProgress implements UpgradeScenario.
 func (r *runner) ShowProgress(text string) {
 	if r.Notify != nil {
 		r.Notify(r.scenario.Name + ": " + text)

@@ -8,12 +8,11 @@ import (
 	"github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
-	"github.com/nacos-tck/nacos-tck/chaos/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -53,7 +52,7 @@ func (o Options) suite(s scenario.Scenario) engine.Suite[cluster.Cluster] {
 	}
 	checks := checksOf(s.Name, o.line(), obstacle)
 	if isUpgrade(s) {
-		checks = append(upgradeChecks(obstacle), checks...)
+		checks = append(upgradeChecks(o.Watcher, obstacle), checks...)
 	}
 	if o.onlyShowsDefect(s) {
 		for i := range checks {
@@ -95,8 +94,8 @@ func checksOf(scenario, line, obstacle string) (checks []engine.Check) {
 }
 
 // upgradeChecks returns the checks that only an upgrade has.
-func upgradeChecks(obstacle string) (checks []engine.Check) {
-	for _, c := range upgrade.Checks() {
+func upgradeChecks(watcher Watcher, obstacle string) (checks []engine.Check) {
+	for _, c := range watcher.Checks() {
 		requirement := "chaos." + c.Name
 		checks = append(checks, engine.Check{
 			ID: requirement + "." + upgradeScenario, Requirement: requirement, Scenarios: []string{timelineOf(upgradeScenario)}, WithFaults: true,
@@ -106,11 +105,11 @@ func upgradeChecks(obstacle string) (checks []engine.Check) {
 				Sources: []reports.Source{{Text: "upgrades of Nacos 1.4.8 to 3.0.3, measured"}},
 			},
 			Verify: func(_ gomega.Gomega, recording engine.History) {
-				record, err := upgrade.Decode(decodeOnce(recording), recording.Events())
+				result, err := c.Evaluate(decodeOnce(recording), recording.Events())
 				if err != nil {
 					recording.Decide(reports.HarnessError, "log", err.Error())
 				}
-				decide(recording, c.Evaluate(record))
+				decide(recording, result)
 			},
 		})
 	}

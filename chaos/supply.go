@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
-	"github.com/nacos-tck/nacos-tck/internal/launch"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch"
 )
 
 // Supply starts clusters like Options.Cluster, so that a failure does not spoil later scenarios.

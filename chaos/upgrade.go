@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/chaos/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
@@ -26,39 +25,34 @@ func Rehearsal(steps int) scenario.Scenario {
 	return s
 }
 
-// runUpgrade lets package upgrade record the scenario.
+// runUpgrade lets the watcher record the scenario.
 func (r *runner) runUpgrade(ctx context.Context) error {
-	steps := make([]cluster.UpgradeStep, len(r.scenario.Steps))
-	copy(steps, r.Path)
-	var runChecks upgrade.RunChecks
-	if r.Conformance != nil && !r.ReadOnly {
-		runChecks = r.runChecks
-	}
 	isRehearsal := r.Upgrade == nil
-	snapshotDir := r.SnapshotDir
-	if isRehearsal {
-		snapshotDir = ""
+	upgrade := Upgrade{
+		Nodes: r.Cluster.Nodes(), Steps: make([]cluster.UpgradeStep, len(r.scenario.Steps)),
+		IsRehearsal: isRehearsal, BeginsIn1x: r.leaves1x(), Restarts: isRehearsal && r.restartKind() != "",
+		Limits: limitsOf(upgradeScenario, r.line()), Command: r.Header.Command,
+		To: r.To, ReadOnly: r.ReadOnly, PersistentWrites: r.PersistentWrites, Disposable: r.Disposable,
+		Unsupported: r.Unsupported, Wait: r.Wait,
+	}
+	copy(upgrade.Steps, r.Path)
+	if r.Conformance != nil && !r.ReadOnly {
+		upgrade.RunChecks = r.runChecks
 	}
 
-	return upgrade.Run(ctx, r, upgrade.Options{
-		Nodes: r.Cluster.Nodes(), Steps: steps, IsRehearsal: isRehearsal, BeginsIn1x: r.leaves1x(),
-		Restarts: isRehearsal && r.restartKind() != "", Limits: limitsOf(upgradeScenario, r.line()),
-		To: r.To, ReadOnly: r.ReadOnly, PersistentWrites: r.PersistentWrites, Rate: r.Rate, Wait: r.Wait,
-		Freeze: r.Freeze, NoRepair: r.NoRepair, Unwritten: r.Unwritten, Snapshot: r.Snapshot, SnapshotDir: snapshotDir,
-		Unsupported: r.Unsupported, RunChecks: runChecks, Command: r.Header.Command, Disposable: r.Disposable,
-	}, r.rec)
+	return r.Watcher.Record(ctx, r, upgrade, r.rec)
 }
 
-// ReplaceNodes implements upgrade.Scenario.
+// ReplaceNodes implements UpgradeScenario.
 func (r *runner) ReplaceNodes(ctx context.Context, index int) (allCameBack bool, err error) {
 	err = r.steps(ctx, r.scenario.Steps[index:index+1])
 	return !r.lost, err
 }
 
-// RecoveringSince implements upgrade.Scenario.
+// RecoveringSince implements UpgradeScenario.
 func (r *runner) RecoveringSince() time.Time { return r.resumed }
 
-// FailsRun implements upgrade.Scenario.
+// FailsRun implements UpgradeScenario.
 func (r *runner) FailsRun(name string, result invariant.Result) bool {
 	id := "chaos." + name + "." + upgradeScenario
 	isSelected := slices.ContainsFunc(r.gate.checks, func(c reports.PlannedCheck) bool { return c.ID == id && c.NotRun == "" })

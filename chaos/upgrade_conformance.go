@@ -7,14 +7,14 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/harm"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// runChecks implements upgrade.RunChecks. It detects the nodes each time, because the rules of the checks depend on their release.
+// runChecks implements Upgrade.RunChecks. It detects the nodes each time, because the rules of the checks depend on their release.
 func (r *runner) runChecks(ctx context.Context, node int, selection engine.Options) ([]reports.CheckResult, error) {
 	nodes := r.Cluster.Nodes()
 	testedFirst := slices.Concat(nodes[node:], nodes[:node])

@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/harm"
-	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/fixtures/harm"
+	"github.com/nacos-tck/nacos-tck/fixtures/members"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
@@ -23,7 +23,7 @@ func (r *runner) restartKind() cluster.Kind {
 	return ""
 }
 
-// RestartNodes implements upgrade.Scenario.
+// RestartNodes implements UpgradeScenario.
 func (r *runner) RestartNodes(ctx context.Context, thenTogether bool) (allCameBack bool, err error) {
 	// Clients must notice a stop, or nothing shows that it has happened.
 	pause := scenario.Duration((2 * r.Period).String())

@@ -9,8 +9,8 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/clients"
-	"github.com/nacos-tck/nacos-tck/internal/checkid"
 	"github.com/nacos-tck/nacos-tck/internal/test/golden"
+	"github.com/nacos-tck/nacos-tck/reports/checkid"
 )
 
 // The checks of release 0.4.0 have no version, because the expectations files of that release name none. So they always count.

@@ -12,8 +12,8 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
-	"github.com/nacos-tck/nacos-tck/internal/gate/suspect"
+	"github.com/nacos-tck/nacos-tck/conformance/engine/suspect"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

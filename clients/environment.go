@@ -12,7 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
 	"github.com/nacos-tck/nacos-tck/clients/internal/suite"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/internal/launch/process"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/process"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

@@ -1,8 +1,8 @@
 package conformance
 
 import (
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/fixtures/harm"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
 )
 
 // baselinesOf returns the file for the answers of a run, and the file that they are compared with. Both have the same rules, and can be nil.

@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/conformance/engine/suspect"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/gate/suspect"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

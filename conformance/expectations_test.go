@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
-	"github.com/nacos-tck/nacos-tck/internal/checkid"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/reports/checkid"
 )
 
 // TestShippedExpectationsAreCurrent checks that the files name existing features and checks, and give reasons.

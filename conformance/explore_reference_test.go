@@ -11,7 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/view"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
 func TestKnownDifferencesNameWhatExists(t *testing.T) {

@@ -5,14 +5,14 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/harm"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+	"github.com/nacos-tck/nacos-tck/operations"
 )
 
 // Operations describes the routes of a fork or a plugin; see docs/reference/operations.md.
-type Operations struct{ area *description.Area }
+type Operations struct{ area *operations.Area }
 
 // ReadOperations reads a file for Options.Operations. The error has a line for each mistake.
 func ReadOperations(path string) (*Operations, error) {
@@ -21,7 +21,7 @@ func ReadOperations(path string) (*Operations, error) {
 		return nil, err
 	}
 
-	area, err := description.ParseCustom(path, content)
+	area, err := operations.ParseCustom(path, content)
 	if err != nil {
 		return nil, err
 	}
@@ -51,7 +51,7 @@ func areBelow(ids, selectors []string) bool {
 	selectors = strings.Split(strings.Join(selectors, ","), ",")
 	for id := range strings.SplitSeq(strings.Join(ids, ","), ",") {
 		words := strings.Split(id, ".")
-		isOfSweep := words[0] == description.CustomArea || slices.Index(words, sweep.Area) == 1
+		isOfSweep := words[0] == operations.CustomArea || slices.Index(words, sweep.Area) == 1
 
 		covers := func(selector string) bool {
 			return strings.HasPrefix(id+".", selector+".") || (selector == sweep.Area && isOfSweep)

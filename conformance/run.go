@@ -7,20 +7,20 @@ import (
 	"sync"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/engine/suspect"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/match"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/suites/auth"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/suites/cluster"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
-	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
-	"github.com/nacos-tck/nacos-tck/conformance/suites"
-	"github.com/nacos-tck/nacos-tck/conformance/suites/auth"
-	"github.com/nacos-tck/nacos-tck/conformance/suites/cluster"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/gate"
-	"github.com/nacos-tck/nacos-tck/internal/gate/suspect"
-	"github.com/nacos-tck/nacos-tck/internal/harm"
-	"github.com/nacos-tck/nacos-tck/internal/session/ways"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/harm"
+	"github.com/nacos-tck/nacos-tck/fixtures/ways"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -81,7 +81,7 @@ type Options struct {
 	// ways are those of the main run. They are nil until it has found them.
 	ways *runWays
 	// widespread has the changes that many routes have shown in the main run. It is empty in that run.
-	widespread []gate.Replacement
+	widespread []changes.Replacement
 }
 
 // Plan returns what Run will do. It fails if the selection matches nothing. It reads from the server which writes would harm it.

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
 // A plugin that reads its resources through the system class loader works after a fast start, and fails for its users.

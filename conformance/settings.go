@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/suites/compat"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
-	"github.com/nacos-tck/nacos-tck/conformance/suites/compat"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

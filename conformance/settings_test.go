@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
 func ruleOf(t *testing.T, target fixtures.Target, id string) engine.Rule {

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/suites/config"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/suites/redo"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
-	"github.com/nacos-tck/nacos-tck/conformance/suites/config"
-	"github.com/nacos-tck/nacos-tck/conformance/suites/redo"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

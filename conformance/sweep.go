@@ -7,11 +7,11 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/gate"
-	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/harm"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // sweepFor returns the sweep of a run, nil if the options have none.
@@ -60,9 +60,9 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 	return sweep.New(options)
 }
 
-func acceptedEverywhere(accepted []reports.Acceptance) (all []gate.Replacement) {
+func acceptedEverywhere(accepted []reports.Acceptance) (all []changes.Replacement) {
 	for _, a := range accepted {
-		if a.Everywhere != (gate.Replacement{}) {
+		if a.Everywhere != (changes.Replacement{}) {
 			all = append(all, a.Everywhere)
 		}
 	}

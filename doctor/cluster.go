@@ -9,8 +9,8 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
 	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
-	"github.com/nacos-tck/nacos-tck/internal/members"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/fixtures/members"
+	"github.com/nacos-tck/nacos-tck/fixtures/upgradefacts"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -128,9 +128,9 @@ func (x *examination) hasUnreadableRaftLog() bool {
 	var cause, repair string
 	for _, m := range x.members {
 		for _, name := range slices.Sorted(maps.Keys(m.RaftGroups)) {
-			if upgrade.IsUnreadableRaftLog(m.Version, m.RaftGroups[name].ErrMsg) {
+			if upgradefacts.IsUnreadableRaftLog(m.Version, m.RaftGroups[name].ErrMsg) {
 				stopped = append(stopped, name+" at "+m.Address)
-				cause, repair = upgrade.ExplainUnreadableRaftLog(m.Version)
+				cause, repair = upgradefacts.ExplainUnreadableRaftLog(m.Version)
 			}
 		}
 	}
@@ -149,7 +149,7 @@ func (x *examination) hasUnreadableRaftLog() bool {
 
 // upgradeMode explains a node of 2.0 or 2.1 that has not left the mode of 1.x.
 func (x *examination) upgradeMode(ctx context.Context, node wire.HTTPOptions) {
-	mode := upgrade.ModeOf(ctx, node)
+	mode := upgradefacts.ModeOf(ctx, node)
 	if mode == nil || mode.Upgraded {
 		return
 	}

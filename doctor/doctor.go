@@ -13,7 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/doctor/internal/app"
 	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
 	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )

@@ -5,7 +5,7 @@ import (
 	"net/http"
 
 	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
-	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/fixtures/harm"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 

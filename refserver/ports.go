@@ -9,9 +9,9 @@ import (
 	"net/netip"
 	"strconv"
 
-	"github.com/nacos-tck/nacos-tck/internal/session/freeport"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/probe"
 	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/freeport"
 )
 
 // defaultPort is the default HTTP port of Nacos.

@@ -13,7 +13,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/session/freeport"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/clock"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/cluster"
@@ -22,6 +21,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/raftlog"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/store"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/wire/freeport"
 )
 
 // Server is a Nacos server in this process. Its methods can be called from any goroutine, those for addresses, time, state

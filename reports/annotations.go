@@ -5,8 +5,8 @@ import (
 	"io"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // mostAnnotations is the number that GitHub shows for a step.
@@ -18,7 +18,7 @@ func WriteAnnotations(w io.Writer, run *Run) error {
 	const longest = 500
 	var b strings.Builder
 	for _, e := range run.changes() {
-		if e.Impact == gate.NoImpact {
+		if e.Impact == changes.NoImpact {
 			break
 		}
 

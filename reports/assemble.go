@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/gate"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // Assemble returns the outcome of a run from its log.
@@ -244,7 +244,7 @@ func (r *Run) findings() (findings []Finding) {
 	}
 
 	for _, e := range r.changes() {
-		if e.Impact != gate.NoImpact {
+		if e.Impact != changes.NoImpact {
 			findings = append(findings, e.finding())
 		}
 	}

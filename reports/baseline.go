@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/gate"
-	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // BaselineRun names the earlier run that a run is compared with.
@@ -118,7 +118,7 @@ func (r *Run) compareWith(b *Baseline, expectations []Expectation, confirmation 
 
 		for j := range c.Baseline.Differences {
 			d := &c.Baseline.Differences[j]
-			accepting := gate.Accepting(*d, b.Accepted)
+			accepting := changes.Accepting(*d, b.Accepted)
 			for _, a := range accepting {
 				d.Accepted = a.Reason
 				used[a] = true

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 )
 
 // withoutValues returns the warning about accepted changes that lack their values, or none.

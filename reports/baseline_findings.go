@@ -3,7 +3,7 @@ package reports
 import (
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 )
 
 // CheckFinding is one reason why a check changes the exit code of a run with a baseline. Each is confirmed and accepted by itself.

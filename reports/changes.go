@@ -4,27 +4,27 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/gate"
-	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // entry is a change with all that reports show of it.
 type entry struct {
-	gate.Entry
+	changes.Entry
 	// Checks have the ids in Results.
 	Checks []CheckResult
 	// sharesChecks is true if a check of this entry is in another failing entry too.
 	sharesChecks bool
 }
 
-var impactTitles = map[gate.Impact]string{
-	gate.AccessAllowed: "Access that was refused is now allowed",
-	gate.AccessRefused: "Access that was allowed is now refused",
-	gate.WrongData:     "Lost or wrong data",
-	gate.NewError:      "A success is now an error",
-	gate.OtherChange:   "Other changes",
-	gate.NoVerdict:     "Undecided checks and outdated known failures",
-	gate.NoImpact:      "Changes that do not fail the run",
+var impactTitles = map[changes.Impact]string{
+	changes.AccessAllowed: "Access that was refused is now allowed",
+	changes.AccessRefused: "Access that was allowed is now refused",
+	changes.WrongData:     "Lost or wrong data",
+	changes.NewError:      "A success is now an error",
+	changes.OtherChange:   "Other changes",
+	changes.NoVerdict:     "Undecided checks and outdated known failures",
+	changes.NoImpact:      "Changes that do not fail the run",
 }
 
 // changes returns the one list that all reports of a run with a baseline show. Package gate makes it from the results of the checks.
@@ -33,7 +33,7 @@ func (r *Run) changes() (entries []entry) {
 		return nil
 	}
 
-	var results []gate.Result
+	var results []changes.Result
 	byID := map[string]CheckResult{}
 	for _, c := range r.newResults() {
 		results = append(results, c.forGate())
@@ -46,9 +46,9 @@ func (r *Run) changes() (entries []entry) {
 		}
 		return checks
 	}
-	groupRest := func(ids []string) []gate.Entry { return r.entriesOfChecks(checksOf(ids)) }
+	groupRest := func(ids []string) []changes.Entry { return r.entriesOfChecks(checksOf(ids)) }
 
-	for _, e := range gate.List(r.differences(), results, groupRest) {
+	for _, e := range changes.List(r.differences(), results, groupRest) {
 		entries = append(entries, entry{Entry: e, Checks: checksOf(e.Results)})
 	}
 
@@ -72,17 +72,17 @@ func (r *Run) differences() (all []Difference) {
 }
 
 // entriesOfChecks returns one entry for all inconclusive checks, and an entry for each problem of the other checks.
-func (r *Run) entriesOfChecks(checks []CheckResult) (entries []gate.Entry) {
+func (r *Run) entriesOfChecks(checks []CheckResult) (entries []changes.Entry) {
 	open := lists.Filter(checks, func(c CheckResult) bool { return c.Verdict == Inconclusive })
 	if len(open) > 0 {
-		entries = append(entries, gate.Entry{Title: "Some checks could not be decided", Word: string(Inconclusive), Impact: gate.NoVerdict, Results: idsOf(open)})
+		entries = append(entries, changes.Entry{Title: "Some checks could not be decided", Word: string(Inconclusive), Impact: changes.NoVerdict, Results: idsOf(open)})
 	}
 
 	rest := *r
 	rest.Checks = lists.Filter(checks, func(c CheckResult) bool { return c.Verdict != Inconclusive })
 	for _, p := range rest.Problems() {
 		first := p.Checks[0]
-		entries = append(entries, gate.Entry{
+		entries = append(entries, changes.Entry{
 			Title: titleOfChecks(p), Word: strings.ToLower(findingWord(first)), Impact: first.impact(), Results: idsOf(p.Checks),
 			NeedsEarlierRequests: r.needsEarlierRequests(first.ID),
 		})

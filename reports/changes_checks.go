@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // newResults returns the results of ownResults, with the deviations that should name them.
@@ -58,7 +58,7 @@ func titleOfChecks(p Problem) string {
 		properties = append(properties, s.Property)
 	}
 	if len(properties) > 0 && !slices.Contains(properties, "") && len(p.Checks) == 1 {
-		return route + " no longer has a valid " + plaintext.SomeOf(properties, gate.MostInTitle)
+		return route + " no longer has a valid " + plaintext.SomeOf(properties, changes.MostInTitle)
 	}
 	return p.Title + " (at " + route + ")"
 }
@@ -112,42 +112,42 @@ const (
 )
 
 // impact returns how bad the unexpected result of a check is.
-func (c CheckResult) impact() gate.Impact {
+func (c CheckResult) impact() changes.Impact {
 	switch {
 	case !failed(c.Verdict):
-		return gate.NoVerdict
+		return changes.NoVerdict
 	case c.showsForbiddenEffect():
-		return gate.AccessAllowed
+		return changes.AccessAllowed
 	case c.Deviation == nil:
-		return gate.OtherChange
+		return changes.OtherChange
 	case c.wasForbidden():
-		return gate.AccessRefused
+		return changes.AccessRefused
 	}
 
 	switch c.Deviation.Kind {
 	case MissingEntry, WrongContent, MissingProperty, MissingMessage:
-		return gate.WrongData
+		return changes.WrongData
 	case Refused, MissingRoute:
-		return gate.NewError
+		return changes.NewError
 	case Accepted:
 		if c.Area == authArea {
-			return gate.AccessAllowed
+			return changes.AccessAllowed
 		}
 	}
-	return gate.OtherChange
+	return changes.OtherChange
 }
 
 func (c CheckResult) showsForbiddenEffect() bool {
 	return c.Requirement == forbiddenEffect && c.Verdict == Fail
 }
 
-var faults = map[DeviationKind]gate.Fault{
-	WrongContent: gate.WrongContent, MissingEntry: gate.MissingEntry, MissingMessage: gate.MissingMessage, Accepted: gate.WronglyAccepted,
+var faults = map[DeviationKind]changes.Fault{
+	WrongContent: changes.WrongContent, MissingEntry: changes.MissingEntry, MissingMessage: changes.MissingMessage, Accepted: changes.WronglyAccepted,
 }
 
 // forGate returns the facts by which the gate finds the changed answer that has made a check fail.
-func (c CheckResult) forGate() gate.Result {
-	r := gate.Result{Check: c.ID, Reason: c.Reason, Impact: c.impact(), IsAboutAccess: c.Area == authArea, ShowsForbiddenEffect: c.showsForbiddenEffect()}
+func (c CheckResult) forGate() changes.Result {
+	r := changes.Result{Check: c.ID, Reason: c.Reason, Impact: c.impact(), IsAboutAccess: c.Area == authArea, ShowsForbiddenEffect: c.showsForbiddenEffect()}
 	if c.Deviation != nil {
 		r.Fault = faults[c.Deviation.Kind]
 		r.AfterWrite = c.Deviation.AfterWrite
@@ -156,7 +156,7 @@ func (c CheckResult) forGate() gate.Result {
 	for _, e := range c.Evidence {
 		var x exchange
 		_ = json.Unmarshal(e.Data, &x) // any other event is for no route
-		r.Evidence = append(r.Evidence, gate.Exchange{IsFor: x.isFor, Status: x.Status, Body: x.Body})
+		r.Evidence = append(r.Evidence, changes.Exchange{IsFor: x.isFor, Status: x.Status, Body: x.Body})
 	}
 	return r
 }

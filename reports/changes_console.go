@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // gate prints a run with a baseline that has not passed: the verdict, the list, and little else.
@@ -81,7 +81,7 @@ func (c *console) offerAccepting() {
 }
 
 func (c *console) harmless(entries []entry) {
-	c.line("%s:", impactTitles[gate.NoImpact])
+	c.line("%s:", impactTitles[changes.NoImpact])
 	for i, e := range entries {
 		if i == mostProblems && !c.Verbose {
 			c.line("    and %d more, which --verbose and %s list", len(entries)-i, HTMLFile)
@@ -111,7 +111,7 @@ func (c *console) entry(e entry) {
 		c.explainEntry(e)
 		return
 	}
-	if e.Impact == gate.NoImpact {
+	if e.Impact == changes.NoImpact {
 		return
 	}
 

@@ -9,7 +9,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/internal/gate"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // changed returns a difference of the ordinary case of a request, which a read shows. A path in brackets is an entry.
@@ -88,7 +88,7 @@ func TestEachDifferenceIsInOneEntryAndFailsUntilItIsCleared(t *testing.T) {
 
 		for len(all) > 0 {
 			run := Assemble(gateLog(all...))
-			var listed []*gate.Member
+			var listed []*changes.Member
 			for _, e := range run.changes() {
 				listed = append(listed, e.Differences...)
 			}
@@ -148,7 +148,7 @@ func TestTheRepetitionsDecideOnANewName(t *testing.T) {
 }
 
 func TestOnlyAnOpenAPIIsAChangeOfAccess(t *testing.T) {
-	for obstacle, expected := range map[Obstacle]gate.Impact{ObstacleOpenAPI: gate.AccessAllowed, "": gate.OtherChange} {
+	for obstacle, expected := range map[Obstacle]changes.Impact{ObstacleOpenAPI: changes.AccessAllowed, "": changes.OtherChange} {
 		log := gateLog()
 		log.Results[0] = Result{Check: "cases", Verdict: Inapplicable, Code: "setting", Obstacle: obstacle}
 		NewWithT(t).Expect(Assemble(log).changes()[0].Impact).To(Equal(expected))

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // gateMarkdown returns the summary of a run with a baseline. It has each entry that changes the exit code, however long that makes it.
@@ -20,7 +20,7 @@ func gateMarkdown(run *Run) string {
 	}
 
 	var end strings.Builder
-	end.WriteString(folded(impactTitles[gate.NoImpact], titles))
+	end.WriteString(folded(impactTitles[changes.NoImpact], titles))
 	end.WriteString("#### What was tested\n\n")
 	fmt.Fprintf(&end, "%s, on release line %s: %s.\n\n", plaintext.Code(run.Target.title()), prose(run.Line), run.counts())
 	for _, s := range run.gateStatements() {

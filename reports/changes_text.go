@@ -9,9 +9,9 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/nacos-tck/nacos-tck/internal/gate"
-	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // subjectOf names the changed part of the answer.
@@ -34,7 +34,7 @@ type part struct {
 // partsOf divides the entries that change the exit code by their impact, and returns the other entries too.
 func partsOf(entries []entry) (parts []part, harmless []entry) {
 	for i, e := range entries {
-		if e.Impact == gate.NoImpact {
+		if e.Impact == changes.NoImpact {
 			return parts, entries[i:]
 		}
 
@@ -42,7 +42,7 @@ func partsOf(entries []entry) (parts []part, harmless []entry) {
 			parts = append(parts, part{Title: impactTitles[e.Impact]})
 		}
 		last := &parts[len(parts)-1]
-		if i == 0 && e.Impact == gate.OtherChange { // no heading comes before it
+		if i == 0 && e.Impact == changes.OtherChange { // no heading comes before it
 			last.Title = "Changes"
 		}
 		last.Entries = append(last.Entries, e)
@@ -64,7 +64,7 @@ func (r *Run) countChanges() string {
 	for _, e := range r.changes() {
 		if e.Fails() {
 			failing++
-		} else if e.Impact == gate.NoImpact {
+		} else if e.Impact == changes.NoImpact {
 			others++
 		}
 	}
@@ -84,23 +84,23 @@ func (r *Run) countChanges() string {
 
 // Routes returns the routes of the cases, the most frequent first.
 func (e entry) Routes() []string {
-	return lists.ByFrequency(e.Differences, func(d *gate.Member) string { return d.Route })
+	return lists.ByFrequency(e.Differences, func(d *changes.Member) string { return d.Route })
 }
 
 // Causes returns the names that the differences have in an expectations file.
 func (e entry) Causes() []string {
-	return lists.ByFrequency(e.Differences, func(d *gate.Member) string { return d.Cause })
+	return lists.ByFrequency(e.Differences, func(d *changes.Member) string { return d.Cause })
 }
 
 // checkIDs returns all checks of the entry.
 func (e entry) checkIDs() []string {
-	ids := lists.ByFrequency(e.Differences, func(d *gate.Member) string { return d.Check })
+	ids := lists.ByFrequency(e.Differences, func(d *changes.Member) string { return d.Check })
 	return append(ids, lists.Filter(idsOf(e.Checks), func(id string) bool { return !slices.Contains(ids, id) })...)
 }
 
 // Extent says how much the entry concerns: "31 cases of 2 routes, and 3 checks".
 func (e entry) Extent() string {
-	cases := lists.ByFrequency(e.Differences, func(d *gate.Member) string { return d.Case })
+	cases := lists.ByFrequency(e.Differences, func(d *changes.Member) string { return d.Case })
 	switch {
 	case len(cases) == 0:
 		return Problem{Checks: e.Checks}.extent() + e.Checks[0].codeSuffix()
@@ -263,7 +263,7 @@ const scriptVariables = "Set NACOS to the URL of a test server, such as http://1
 
 // Script returns the lines of a shell script that repeats a case with its set-up, or none.
 func (e entry) Script() []string {
-	at := slices.IndexFunc(e.Differences, func(d *gate.Member) bool { return d.HasSetup })
+	at := slices.IndexFunc(e.Differences, func(d *changes.Member) bool { return d.HasSetup })
 	if at < 0 {
 		return nil
 	}
@@ -295,7 +295,7 @@ func (e entry) Also(most int) []string {
 	}
 
 	if ids := e.explainedChecks(); len(ids) > 0 {
-		sentences = append(sentences, "This probably makes "+number(len(ids), "check")+" fail: "+plaintext.SomeOf(ids, gate.MostInTitle))
+		sentences = append(sentences, "This probably makes "+number(len(ids), "check")+" fail: "+plaintext.SomeOf(ids, changes.MostInTitle))
 	}
 	return sentences
 }

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/gate"
-	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // beforeVarying introduces the text of Varying.
@@ -22,15 +22,15 @@ func (e entry) Varying(r *Run) string {
 		return ""
 	}
 
-	candidates := slices.DeleteFunc(slices.Clone(e.Differences), func(d *gate.Member) bool { return !d.Fails || d.Answer == nil || !d.Answer.MayVary })
+	candidates := slices.DeleteFunc(slices.Clone(e.Differences), func(d *changes.Member) bool { return !d.Fails || d.Answer == nil || !d.Answer.MayVary })
 	if len(candidates) == 0 {
 		return ""
 	}
 
 	var items []string
-	for _, property := range lists.ByFrequency(candidates, func(d *gate.Member) string { return d.Answer.Property }) {
-		own := slices.DeleteFunc(slices.Clone(candidates), func(d *gate.Member) bool { return d.Answer.Property != property })
-		operations := lists.ByFrequency(own, func(d *gate.Member) string { return d.Answer.Operation })
+	for _, property := range lists.ByFrequency(candidates, func(d *changes.Member) string { return d.Answer.Property }) {
+		own := slices.DeleteFunc(slices.Clone(candidates), func(d *changes.Member) bool { return d.Answer.Property != property })
+		operations := lists.ByFrequency(own, func(d *changes.Member) string { return d.Answer.Operation })
 		items = append(items, fmt.Sprintf(`{property: %q, operations: [%s], reason: ""}`, property, strings.Join(operations, ", ")))
 	}
 	return plaintext.Line("varying: [" + strings.Join(items, ", ") + "]")

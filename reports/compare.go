@@ -101,15 +101,15 @@ func Compare(runs []Named) *Comparison {
 		s := Server{Named: all[0]}
 		if len(all) > 1 {
 			s.Before = all[1].Run
-			s.Changes = changes(s.Before, s.Run)
+			s.Changes = changedChecks(s.Before, s.Run)
 		}
 		c.Servers = append(c.Servers, s)
 	}
 	return c
 }
 
-// changes compares the checks that ran. A check that did not run says nothing about the server.
-func changes(before, after *Run) []Change {
+// changedChecks compares the checks that ran. A check that did not run says nothing about the server.
+func changedChecks(before, after *Run) []Change {
 	earlier := map[string]Verdict{}
 	for _, c := range before.Checks {
 		earlier[c.ID] = c.Verdict

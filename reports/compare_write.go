@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/page"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/reports/page"
 )
 
 // row has a fact about each server, in their order.

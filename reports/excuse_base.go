@@ -3,7 +3,7 @@ package reports
 import (
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 )
 
 // failedOnBase is the reason why a failure of a chaos run is cleared.

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/reports/page"
+	"github.com/nacos-tck/nacos-tck/internal/page"
 )
 
 var (

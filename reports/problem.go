@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 )
 
 // Problem is a group of checks with unexpected results: the failures of one requirement, or checks that probably have one cause.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/gate"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // Confirmation has what a run has found out by repeating some checks after all others.
@@ -93,7 +93,7 @@ func (r *Run) FailingEntries() (all []FailingEntry) {
 }
 
 // ShowsOpenAccess reports whether the check has failed because the server has carried out a forbidden request.
-func (c CheckResult) ShowsOpenAccess() bool { return c.impact() == gate.AccessAllowed }
+func (c CheckResult) ShowsOpenAccess() bool { return c.impact() == changes.AccessAllowed }
 
 // confirmationOf returns the zero value if a run has repeated nothing.
 func confirmationOf(log *Log) Confirmation {

@@ -7,7 +7,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/internal/gate"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // gated returns the log of a run in which the check "a" has a result, and has had a verdict in the baseline.
@@ -220,19 +220,19 @@ func TestTheImpactOfAFailedCheck(t *testing.T) {
 
 	for _, row := range []struct {
 		check  CheckResult
-		impact gate.Impact
+		impact changes.Impact
 	}{
-		{answeredWith(Refused, 403), gate.AccessRefused},
-		{answeredWith(Refused, 401), gate.AccessRefused},
-		{answeredWith(Refused, 500), gate.NewError},
-		{CheckResult{Verdict: Fail, Deviation: &Deviation{Kind: Refused}}, gate.NewError},
-		{answeredWith(WrongError, 403), gate.OtherChange},
-		{aboutAccess, gate.AccessAllowed},
+		{answeredWith(Refused, 403), changes.AccessRefused},
+		{answeredWith(Refused, 401), changes.AccessRefused},
+		{answeredWith(Refused, 500), changes.NewError},
+		{CheckResult{Verdict: Fail, Deviation: &Deviation{Kind: Refused}}, changes.NewError},
+		{answeredWith(WrongError, 403), changes.OtherChange},
+		{aboutAccess, changes.AccessAllowed},
 	} {
 		g := NewWithT(t)
 
 		g.Expect(row.check.forGate()).To(And(HaveField("Impact", row.impact), HaveField("IsAboutAccess", row.check.Area == authArea)))
-		g.Expect(row.check.ShowsOpenAccess()).To(Equal(row.impact == gate.AccessAllowed))
+		g.Expect(row.check.ShowsOpenAccess()).To(Equal(row.impact == changes.AccessAllowed))
 	}
 }
 

@@ -42,11 +42,7 @@ type GRPCOptions struct {
 	ClientIP string
 	// Credentials authenticate every request. They are nil without authentication.
 	Credentials Credentials
-	// Token is used if there are no Credentials.
-	//
-	// Deprecated: use Credentials with a Token.
-	Token string
-	Acks  AckPolicy
+	Acks        AckPolicy
 	// Received is called for every message from the server on the stream, and when the stream ends. Sent is called for every
 	// message to the server, including acknowledgements. Both may be nil, and must not block.
 	Received, Sent func(StreamMessage)
@@ -78,7 +74,6 @@ func DialGRPC(ctx context.Context, o GRPCOptions) (*GRPCConn, error) {
 	if o.ClientIP == "" {
 		o.ClientIP = "127.0.0.1"
 	}
-	o.Credentials = orToken(o.Credentials, o.Token)
 	c := &GRPCConn{options: o, acks: o.Acks}
 	c.ctx, c.cancel = context.WithCancel(context.Background())
 	client, err := grpc.NewClient("passthrough:///"+o.Address,

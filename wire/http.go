@@ -45,10 +45,6 @@ type HTTPOptions struct {
 	TLS *tls.Config
 	// Credentials authenticate every request. They are nil without authentication.
 	Credentials Credentials
-	// Token is used if there are no Credentials.
-	//
-	// Deprecated: use Credentials with a Token.
-	Token string
 }
 
 // maxIdlePerHost is enough to keep the connections of all scenarios that poll in parallel.
@@ -66,7 +62,7 @@ func NewHTTPClient(o HTTPOptions) *HTTPClient {
 	}
 	return &HTTPClient{
 		origin:      o.Origin() + o.ContextPath,
-		credentials: orToken(o.Credentials, o.Token),
+		credentials: o.Credentials,
 		client: &http.Client{
 			Transport:     transport,
 			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },

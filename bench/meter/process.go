@@ -70,18 +70,8 @@ func processes(leader int, ids []int) *Meter {
 	}}
 }
 
-// Supervised measures all processes below the children of a process, which are their supervisors. The CPU time of those that have
-// ended still counts. It needs Linux.
-//
-// Deprecated: use Below with the ids of the supervisors.
-func Supervised(root int) *Meter {
-	return below(func(children map[int][]int) []int { return children[root] })
-}
-
 // Below measures all processes below some supervisors. The CPU time of those that have ended still counts. It needs Linux.
-func Below(supervisors ...int) *Meter { return below(func(map[int][]int) []int { return supervisors }) }
-
-func below(supervisors func(children map[int][]int) []int) *Meter {
+func Below(supervisors ...int) *Meter {
 	return &Meter{
 		Source: "process",
 		Read: func(context.Context) (Usage, error) {
@@ -95,7 +85,7 @@ func below(supervisors func(children map[int][]int) []int) *Meter {
 	}
 }
 
-func readBelow(supervisors func(children map[int][]int) []int) (u Usage, ids []int) {
+func readBelow(supervisors []int) (u Usage, ids []int) {
 	all := map[int][]string{}
 	children := map[int][]int{}
 	for _, id := range allProcesses() {
@@ -107,7 +97,7 @@ func readBelow(supervisors func(children map[int][]int) []int) (u Usage, ids []i
 	}
 
 	var waiting []int
-	for _, supervisor := range supervisors(children) {
+	for _, supervisor := range supervisors {
 		u.CPU += ticks(all[supervisor], childUser, childSystem)
 		waiting = append(waiting, children[supervisor]...)
 	}

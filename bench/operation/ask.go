@@ -3,7 +3,7 @@ package operation
 import (
 	"context"
 
-	"github.com/nacos-tck/nacos-tck/bench/client"
+	"github.com/nacos-tck/nacos-tck/bench/internal/client"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 

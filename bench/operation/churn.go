@@ -3,7 +3,7 @@ package operation
 import (
 	"context"
 
-	"github.com/nacos-tck/nacos-tck/bench/load"
+	"github.com/nacos-tck/nacos-tck/bench/internal/load"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )

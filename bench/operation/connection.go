@@ -7,9 +7,9 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/nacos-tck/nacos-tck/bench/client"
-	"github.com/nacos-tck/nacos-tck/bench/load"
-	"github.com/nacos-tck/nacos-tck/internal/session"
+	"github.com/nacos-tck/nacos-tck/bench/internal/client"
+	"github.com/nacos-tck/nacos-tck/bench/internal/load"
+	"github.com/nacos-tck/nacos-tck/fixtures/session"
 )
 
 // connection is the gRPC connection of a client. When it is lost, the client opens it again, and repeats the requests whose effect

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/bench/load"
+	"github.com/nacos-tck/nacos-tck/bench/internal/load"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
 var errNoClientsToMove = errors.New("expected clients at the node that is killed: leave out oneNode, and the operations that boot a node")

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/fixtures/session/javaclient"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
-	"github.com/nacos-tck/nacos-tck/internal/session/javaclient"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 

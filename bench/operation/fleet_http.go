@@ -9,8 +9,8 @@ import (
 	"math/rand/v2"
 	"net/http"
 
-	"github.com/nacos-tck/nacos-tck/bench/client"
-	"github.com/nacos-tck/nacos-tck/internal/session/javaclient"
+	"github.com/nacos-tck/nacos-tck/bench/internal/client"
+	"github.com/nacos-tck/nacos-tck/fixtures/session/javaclient"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 

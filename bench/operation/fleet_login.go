@@ -5,8 +5,8 @@ import (
 	"errors"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/fixtures/session/javaclient"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
-	"github.com/nacos-tck/nacos-tck/internal/session/javaclient"
 )
 
 // clientsPerApplication counts the naming client and the configuration client, each of which logs in.

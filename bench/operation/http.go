@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/bench/client"
-	"github.com/nacos-tck/nacos-tck/bench/load"
+	"github.com/nacos-tck/nacos-tck/bench/internal/client"
+	"github.com/nacos-tck/nacos-tck/bench/internal/load"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"

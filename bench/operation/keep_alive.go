@@ -3,7 +3,7 @@ package operation
 import (
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/bench/client"
+	"github.com/nacos-tck/nacos-tck/bench/internal/client"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 )
 

@@ -12,10 +12,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/bench/client"
-	"github.com/nacos-tck/nacos-tck/bench/load"
+	"github.com/nacos-tck/nacos-tck/bench/internal/client"
+	"github.com/nacos-tck/nacos-tck/bench/internal/load"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
-	"github.com/nacos-tck/nacos-tck/internal/session/javaclient"
+	"github.com/nacos-tck/nacos-tck/fixtures/session/javaclient"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )

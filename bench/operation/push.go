@@ -5,8 +5,8 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/nacos-tck/nacos-tck/bench/client"
-	"github.com/nacos-tck/nacos-tck/bench/load"
+	"github.com/nacos-tck/nacos-tck/bench/internal/client"
+	"github.com/nacos-tck/nacos-tck/bench/internal/load"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )

@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/bench/load"
+	"github.com/nacos-tck/nacos-tck/bench/internal/load"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
 	"github.com/nacos-tck/nacos-tck/wire"
 )

@@ -4,10 +4,10 @@ import (
 	"context"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/bench/load"
+	"github.com/nacos-tck/nacos-tck/bench/internal/load"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 )
 
 // prepareSDK starts the official Go clients, one for each instance of a service.

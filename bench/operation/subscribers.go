@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"sync"
 
-	"github.com/nacos-tck/nacos-tck/bench/client"
+	"github.com/nacos-tck/nacos-tck/bench/internal/client"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/plan"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 )
 

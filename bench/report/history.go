@@ -12,7 +12,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/history"
-	"github.com/nacos-tck/nacos-tck/reports/page"
+	"github.com/nacos-tck/nacos-tck/internal/page"
 )
 
 //go:embed history.html

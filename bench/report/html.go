@@ -10,7 +10,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/result"
-	"github.com/nacos-tck/nacos-tck/reports/page"
+	"github.com/nacos-tck/nacos-tck/internal/page"
 )
 
 //go:embed page.html

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	. "github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/internal/timeline"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
-	"github.com/nacos-tck/nacos-tck/chaos/timeline"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/reports"

@@ -7,9 +7,9 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/readback"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/readback"
 )
 
 // The reason codes of known defects that only the invariant read-back shows.
@@ -126,7 +126,7 @@ var knownCauses = []knownCause{
 	}},
 	{HiddenAfterErase, func(e examination, f readback.Finding) bool {
 		erases := func(fault history.Fault, node int) bool { return fault.Kind == cluster.Erase && fault.Has(node) }
-		isOfNaming := f.Item.Area == description.NamingArea || readback.OperationOf(f.Read) == "get-switches"
+		isOfNaming := f.Item.Area == operations.NamingArea || readback.OperationOf(f.Read) == "get-switches"
 		return isOfNaming && !f.Item.IsEphemeral && e.follows(f, erases)
 	}},
 	{NotNotified, func(e examination, f readback.Finding) bool {

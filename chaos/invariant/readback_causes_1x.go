@@ -6,8 +6,8 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/readback"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/readback"
 )
 
 // The reason codes of known defects that the invariant read-back shows only on Nacos 1.x.
@@ -56,7 +56,7 @@ var causesOn1x = []knownCause{
 			return restarts(fault, node) && fault.Kind != cluster.Erase && (wasDownAt(f.WrittenAt) || missesCreation || f.Write == "")
 		}
 
-		isOfRaft := isOfSwitches || (f.Item.Area == description.NamingArea && !f.Item.IsEphemeral)
+		isOfRaft := isOfSwitches || (f.Item.Area == operations.NamingArea && !f.Item.IsEphemeral)
 		if f.Code != readback.NotShown {
 			return isOfRaft && e.follows(f, missesWrite)
 		}

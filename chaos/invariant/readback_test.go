@@ -11,9 +11,9 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/readback"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/readback"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -198,7 +198,7 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 			not:   edits{on2x, afterWrites("update"), anyItem, writtenAt(9), writtenBy(0), differingIn(), inEntries},
 		},
 		OutdatedAfterStart: {
-			given: edits{on1x, afterWrites("update-service"), ofItem(readback.Item{Area: description.NamingArea}), writtenAt(15)},
+			given: edits{on1x, afterWrites("update-service"), ofItem(readback.Item{Area: operations.NamingArea}), writtenAt(15)},
 			still: edits{afterWrites("delete-service"), writtenAt(9), writtenAt(30), changedLater(30), notShownAt(20, "register"), notShownAt(30, "register")},
 			not: edits{
 				notShownAt(19, "register"), notShownAt(31, "register"), notShownAt(25, "update-service"),
@@ -207,7 +207,7 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 					afterWrites("delete-service")(e, f)
 				},
 				on2x, writtenAt(8), writtenAt(31), anyItem, withCode(readback.NotShown), inFinding(func(f *readback.Finding) { f.Suspects = []int{1} }),
-				ofItem(readback.Item{Area: description.NamingArea, IsEphemeral: true}),
+				ofItem(readback.Item{Area: operations.NamingArea, IsEphemeral: true}),
 			},
 		},
 		HealthOfUpdate: {
@@ -310,9 +310,9 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 			},
 		},
 		HiddenAfterErase: {
-			given: edits{inHistory(fault(cluster.Erase)), ofItem(readback.Item{Area: description.NamingArea})},
+			given: edits{inHistory(fault(cluster.Erase)), ofItem(readback.Item{Area: operations.NamingArea})},
 			not: edits{
-				inHistory(), inHistory(fault(cluster.Erase), faultOn(1)), anyItem, ofItem(readback.Item{Area: description.NamingArea, IsEphemeral: true}),
+				inHistory(), inHistory(fault(cluster.Erase), faultOn(1)), anyItem, ofItem(readback.Item{Area: operations.NamingArea, IsEphemeral: true}),
 			},
 		},
 		NotNotified: {

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 )
 
 // WriteBeforeFault adds a few items of each kind of durable data at the nodes of a fault, as fast as it can. It returns before the writers

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/readback"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/readback"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 )
 
 // ReadBack describes the part of the workload that comes from the description of the API.
@@ -29,11 +29,11 @@ var stepsOfParts = map[string]func(testcase.Step) bool{
 	fixtures.UncheckedInstances:   ofOperations("update-cluster"),
 	fixtures.ServiceMetadata:      ofOperations("create-service", "update-service"),
 	fixtures.InstanceMetadata:     ofOperations("update", "update-partly", "update-metadata", "delete-metadata"),
-	fixtures.Configurations:       ofArea(description.ConfigArea),
+	fixtures.Configurations:       ofArea(operations.ConfigArea),
 	fixtures.BetaConfigurations:   ofOperations("publish-beta"),
 	fixtures.ConfigurationHistory: ofOperations("list-history"),
-	fixtures.Namespaces:           ofArea(description.NamespaceArea),
-	fixtures.Accounts:             ofArea(description.AuthArea),
+	fixtures.Namespaces:           ofArea(operations.NamespaceArea),
+	fixtures.Accounts:             ofArea(operations.AuthArea),
 }
 
 func ofOperations(names ...string) func(testcase.Step) bool {

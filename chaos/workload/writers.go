@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/upgradefacts"
 	"github.com/nacos-tck/nacos-tck/internal/release"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -60,7 +60,7 @@ func (w *Workload) awaitSwitch(ctx context.Context) bool {
 	w.note("Persistent instances were only read until all nodes had left the mode of Nacos 1.x, because a write can stop Raft then. " +
 		"Stop such writes of your applications too; --persistent-writes tests them.")
 	for Sleep(ctx, writePeriod) {
-		if upgrade.StageOf(ctx, fixtures.HTTPOptionsOf(w.Nodes)) == upgrade.Beyond1x {
+		if upgradefacts.StageOf(ctx, fixtures.HTTPOptionsOf(w.Nodes)) == upgradefacts.Beyond1x {
 			return true
 		}
 	}
@@ -82,7 +82,7 @@ func (w *Workload) writeInstances(ctx context.Context, n *node) {
 	var stored []api.Instance
 	var removals []*undo.Entry
 	for owner := n.index; w.pace(ctx); owner++ {
-		if w.Leaves1x && upgrade.StageOf(ctx, fixtures.HTTPOptionsOf(w.Nodes)) != upgrade.Beyond1x { // a rollback has begun
+		if w.Leaves1x && upgradefacts.StageOf(ctx, fixtures.HTTPOptionsOf(w.Nodes)) != upgradefacts.Beyond1x { // a rollback has begun
 			continue
 		}
 		if w.persistentStopped.Load() {

@@ -20,7 +20,7 @@ import (
 	"github.com/gorilla/websocket"
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/internal/launch/kube/kubectl"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/kube/kubectl"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/wire"
 )

@@ -11,10 +11,11 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/upgrade/watch"
 )
 
 func TestReleasedBaselineExcusesItsFailureAndAcceptedChanges(t *testing.T) {
@@ -90,9 +91,9 @@ func TestReleasedChaosExpectationsExcuseTheirFailures(t *testing.T) {
 		recording, err := reports.OpenRecording(filepath.Join(dir, reports.LogFile))
 		g.Expect(err).To(Succeed())
 		defer recording.Close()
-		g.Expect(chaos.Judge(recording)).To(HaveField("Exit", reports.ExitFailed))
+		g.Expect(chaos.Judge(recording, watch.Watcher{})).To(HaveField("Exit", reports.ExitFailed))
 
 		recording.Log.Expectations = known.Reports()
-		g.Expect(chaos.Judge(recording)).To(HaveField("Exit", reports.ExitExpected))
+		g.Expect(chaos.Judge(recording, watch.Watcher{})).To(HaveField("Exit", reports.ExitExpected))
 	})
 }

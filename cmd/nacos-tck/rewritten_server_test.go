@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/internal/session/freeport"
 	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/wire/freeport"
 )
 
 // rewriter changes the answer of a reference server.

@@ -16,15 +16,15 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/test/marked"
 	"github.com/nacos-tck/nacos-tck/internal/test/marked/markedseed"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/rehearsal"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/upgrade/rehearsal"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/capture"
 )
 
 // markedSnapshot is the snapshot of a protected server, with a secret in each field that can hold one.

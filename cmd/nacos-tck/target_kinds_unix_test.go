@@ -18,7 +18,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/process"
 	"github.com/nacos-tck/nacos-tck/internal/test/testcert"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
@@ -82,7 +82,7 @@ func inFront(t *testing.T, server *refserver.Server, intercept func(http.Respons
 			forward.ServeHTTP(w, r)
 		}
 	})}
-	port, errPort := fixtures.FreePorts()
+	port, errPort := process.FreePorts()
 	l, err := net.Listen("tcp", fmt.Sprint("127.0.0.1:", port))
 	NewWithT(t).Expect(errors.Join(errPort, err)).To(Succeed())
 	go proxy.Serve(l)

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/harm"
 )
 
 // Condition is a fact about a deployment on which a defect or a value depends.

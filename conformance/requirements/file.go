@@ -10,10 +10,10 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/nacos-tck/nacos-tck/internal/checkid"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
+	"github.com/nacos-tck/nacos-tck/reports/checkid"
 )
 
 // areaFile is the YAML file of an area.

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/mutants"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/refserver/mutants"
 )
 
 // beyondSequences has the mutants whose change no sequence can show, by the reason. The patterns match the starts of their ids.

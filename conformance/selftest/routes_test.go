@@ -8,7 +8,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
-	"github.com/nacos-tck/nacos-tck/internal/gate/routes/routestest"
+	"github.com/nacos-tck/nacos-tck/operations/routes/routestest"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

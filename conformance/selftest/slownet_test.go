@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 )
 
 // latency returns how long a byte that is sent now takes to arrive.

@@ -18,8 +18,6 @@ type Connections struct {
 	IdleAfter time.Duration
 	// How long the server waits for the response to a probe. Source: as DetectionInitial.
 	DetectionTimeout time.Duration
-	// Deprecated: all release lines behave as if it were true; it is no longer read.
-	KeepsAnswering bool
 	// A connection counts as idle once sending has failed for this long.
 	// Source: nacos 2.5.1 C/ConnectionMeta.java:347-378; measured.
 	BlockedLimit time.Duration
@@ -95,8 +93,6 @@ type Connections struct {
 	UnparsableCode int
 	// The request type is checked before the setup. Source: as NeedsSetup; measured.
 	TypeBeforeRegistration bool
-	// Deprecated: all release lines behave as if it were true; it is no longer read.
-	RegistrationBeforeBody bool
 	// Server-to-server requests are rejected on the client port. Source: as NeedsSetup; since 2.4.3.
 	ForbidsClusterTypes bool
 	// Names, addresses and metadata lengths are checked before the handler runs.
@@ -125,8 +121,6 @@ type Connections struct {
 	FillsInstanceID bool
 	// The maximum size of a received message, in bytes. Source: nacos 2.5.1 C/grpc/GrpcSdkServer.java:77-94.
 	MaxMessage int
-	// Deprecated: all release lines behave as if it were true; it is no longer read.
-	NackKeepsTimer bool
 	// A send error does not stop the timeout, so the push fails twice.
 	// Source: nacos 2.5.1 C/grpc/GrpcConnection.java:144-155, nacos 3.0.3 C/grpc/GrpcConnection.java:152-157.
 	SendErrorKeepsTimer bool
@@ -160,7 +154,7 @@ type Connections struct {
 func connections25() Connections {
 	return Connections{
 		DetectionInitial: time.Second, DetectionPeriod: 3 * time.Second,
-		IdleAfter: 20 * time.Second, DetectionTimeout: 5 * time.Second, KeepsAnswering: true,
+		IdleAfter: 20 * time.Second, DetectionTimeout: 5 * time.Second,
 		BlockedLimit: 300 * time.Second, Backlog: 32 << 10,
 		HealthCheckRefreshes: true, AckRefreshes: true, Linger: 30 * time.Second,
 		EndsOnClose: true, EndsEverything: true, HealthCheckCode: 200, NamesConnection: true,
@@ -168,10 +162,10 @@ func connections25() Connections {
 		AbilityTables: true, Abilities: []string{"supportPersistentInstanceByGrpc"},
 		NamingModules: []string{"naming"}, RefusesStrangers: true,
 		UnregisteredCode: 301, UnknownTypeCode: 302, UnparsableCode: 502,
-		TypeBeforeRegistration: true, RegistrationBeforeBody: true, ForbidsClusterTypes: true, ChecksParameters: true,
+		TypeBeforeRegistration: true, ForbidsClusterTypes: true, ChecksParameters: true,
 		ThrownCodeIsResult: true, RuntimeErrorsKeepCodes: true, StrangersRead: true, BlankNameCode: 500, EchoesVerb: true, FillsInstanceID: true, MaxMessage: 10 << 20,
-		NackKeepsTimer: true, SendErrorKeepsTimer: true,
-		TLS: true, ResetNamesConnection: true, ShedsFromAll: true, LimitCountsServers: true, ResetWait: 3 * time.Second,
+		SendErrorKeepsTimer: true,
+		TLS:                 true, ResetNamesConnection: true, ShedsFromAll: true, LimitCountsServers: true, ResetWait: 3 * time.Second,
 	}
 }
 

@@ -39,8 +39,6 @@ type Framework struct {
 	// If a request fails twice, the error page shows the first error.
 	// Source: measured 3.0.3; 2.5.1 shows the second.
 	KeepsFirstError bool
-	// Deprecated: all release lines behave as if it were true; it is no longer read.
-	JoinsRepeated bool
 	// A parameter can be called name[] instead of name, as some clients write lists.
 	// Source: spring-framework 6.2, RequestParamMethodArgumentResolver; measured 3.0.3.
 	BindsBrackets bool

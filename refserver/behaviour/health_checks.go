@@ -28,13 +28,9 @@ type HealthChecks struct {
 	// to make runs comparable.
 	// Source: as FirstDelay; measured: one in three below 0.6 s.
 	FirstSpread time.Duration
-	// Deprecated: all release lines behave as if it were true; it is no longer read.
-	Adapts bool
 	// The switch check turns probes off.
 	// Source: nacos 2.5.1 N/healthcheck/v2/HealthCheckTaskV2.java:153-161.
 	ObeysCheckSwitch bool
-	// Deprecated: all release lines behave as if it were true; it is no longer read.
-	ObeysInstancePort bool
 	// A cluster can name one port that is probed for all of its instances.
 	// Source: nacos 2.5.1 N/core/v2/metadata/ClusterMetadata.java:35-44.
 	ObeysCheckPort bool

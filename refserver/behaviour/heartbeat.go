@@ -19,8 +19,6 @@ type Heartbeat struct {
 	// An instance without beats for this long is removed, unless its metadata sets another time.
 	// Source: nacos 2.5.1 N/healthcheck/heartbeat/ExpiredInstanceChecker.java:51-74.
 	DeleteTimeout time.Duration
-	// Deprecated: all release lines behave as if it were true; it is no longer read.
-	Strict bool
 	// Instances without beats become unhealthy. Source: as Timeout.
 	MarksUnhealthy bool
 	// Instances without beats are removed. Source: as DeleteTimeout.

@@ -205,8 +205,6 @@ type Services struct {
 	NameSyntax, ClusterSyntax string
 	// A cluster stays after its last instance. Source: nacos 1.4.8 N/core/Service.java:104; measured.
 	KeepsClusters bool
-	// Deprecated: all release lines behave as if it were true; it is no longer read.
-	KeepsNamespaces bool
 	// The error for changing a cluster of an unknown service shows group and name separately.
 	// Source: nacos 3.0.3 N/core/ClusterOperatorV2Impl.java:51-60; 2.5 does the latter.
 	NamesGroupApart bool
@@ -259,10 +257,8 @@ type Metadata struct {
 	// A service loses its settings when the last operational metadata of its instances is removed.
 	// Source: nacos 2.2.3 N/core/v2/metadata/NamingMetadataManager.java:153; measured 2.0.4, 2.2.3, 2.5.1 (not).
 	RemovalDropsSettings bool
-	// Deprecated: all release lines behave as if it were true; it is no longer read.
-	CreationCancelsExpiry bool
 	// The metadata of an automatically removed service is kept for some time.
-	// Source: as CreationCancelsExpiry; nacos 1.4.8 keeps it in the service.
+	// Source: nacos 2.5.1 N/core/v2/ServiceManager.java:61-68; nacos 1.4.8 keeps it in the service.
 	OutlivesService bool
 	// k=v,k2=v2 is accepted beside JSON. Source: nacos 2.5.1 N/misc/UtilsAndCommons.java:158-184.
 	TakesPairs bool

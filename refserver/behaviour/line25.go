@@ -8,7 +8,7 @@ func line25() Behaviour {
 		Server: Server{Version: "2.5.1", AccessLogUnit: time.Millisecond, GRPC: true, FullState: true},
 		Heartbeat: Heartbeat{
 			CheckInitial: 5 * time.Second, CheckPeriod: 5 * time.Second,
-			Timeout: 15 * time.Second, DeleteTimeout: 30 * time.Second, Strict: true,
+			Timeout: 15 * time.Second, DeleteTimeout: 30 * time.Second,
 			MarksUnhealthy: true, Expires: true,
 			CustomTimeouts: true, OperationalTimeouts: true, InvalidTimeoutIsZero: true,
 			ObeysCheckSwitch: true, SkipKey: "enableClientBeat", ServiceExempts: true, ChecksAllServices: true,
@@ -20,7 +20,7 @@ func line25() Behaviour {
 			CodeOK: 10200, CodeUnknown: 20404, LightBeatFlagOnUnknown: true, FullAnswer: true, InvalidIntervalIsZero: true,
 		},
 		HealthChecks: HealthChecks{
-			Probes: true, FirstDelay: 2 * time.Second, FirstSpread: 300 * time.Millisecond, Adapts: true, ObeysCheckSwitch: true, ObeysInstancePort: true,
+			Probes: true, FirstDelay: 2 * time.Second, FirstSpread: 300 * time.Millisecond, ObeysCheckSwitch: true,
 			ObeysCheckPort: true, Timeout: 500 * time.Millisecond, AnswerTimeout: time.Second,
 			RefusedAtOnce: true, BusyCounts: true, ResetContentCounts: true, DeafAtOnce: true, ConnectionHeader: "Keep-Alive",
 			ObeysCheckTimes: true, StoresHealth: true,
@@ -38,11 +38,11 @@ func line25() Behaviour {
 			RegistrationCreates: true, KindOutlivesInstances: true, V1CreatesPersistent: true, CreateExistingFails: true, DeleteNeedsEmpty: true,
 			NamespaceInIdentity: true, CreateKeepsSettings: true, CreateTakesKind: true,
 			GetUnknownFails: true, UpdateUnknownFails: true, DeleteUnknownFails: true, DeleteRemoves: true,
-			KeepsNamespaces: true, CountsAll: true, Pages: true, DeleteForgetsSettings: true, ChecksSelectors: true,
+			CountsAll: true, Pages: true, DeleteForgetsSettings: true, ChecksSelectors: true,
 		},
 		Metadata: Metadata{
 			Operational: true, Overlays: true, OutlivesRegistration: true, UpdateReplaces: true, PartialUpdateKeeps: true, BatchObeysTargets: true,
-			OutlivesService: true, PersistentExpires: true, RegistrationCancelsExpiry: true, CreationCancelsExpiry: true, MaxLength: 1024,
+			OutlivesService: true, PersistentExpires: true, RegistrationCancelsExpiry: true, MaxLength: 1024,
 			TakesPairs: true, RefusesMalformed: true,
 		},
 		View: View{

@@ -21,8 +21,6 @@ type Requests struct {
 	// The requests about agents are served.
 	// Source: nacos 3.2.0 ai/src/main/java/com/alibaba/nacos/ai/remote/handler/a2a/.
 	Agents bool
-	// Deprecated: the requests that it named are served where MCP is true; it is no longer read.
-	Others []string
 	// The types of server-to-server requests.
 	// Source: nacos 2.5.1 C/core/, core/src/main/java/com/alibaba/nacos/core/cluster/remote/MemberReportHandler.java
 	// (since 2.2.1); measured.

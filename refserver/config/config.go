@@ -18,10 +18,6 @@ type (
 	Publication = config.Publication
 	// ClientListener is one client's listener on one configuration.
 	ClientListener = config.ClientListener
-	// Listening is the former name of ClientListener.
-	//
-	// Deprecated: use ClientListener.
-	Listening = config.ClientListener
 	// Settings are the quotas and sizes that server properties set; refserver.WithConfigSettings takes them.
 	Settings = config.Settings
 )

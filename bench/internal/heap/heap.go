@@ -12,8 +12,8 @@ import (
 	"path/filepath"
 
 	"github.com/nacos-tck/nacos-tck/bench/internal/inspect"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/launch"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch"
 )
 
 // Census has the objects of a server by their holder, and then by their class. A holder is a class with a field, such as "a.Registry.entries".

@@ -4,8 +4,8 @@ package inspect
 import (
 	"github.com/prometheus/procfs"
 
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/launch/process"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/process"
 )
 
 // Processes returns the ids of the processes that a source has started. A running server, a container and a server within this process

@@ -9,7 +9,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/internal/heap"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
 // censuses are of the old and the new server, at the same moment.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/bench/internal/leak/traffic"
-	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 )
 
 // nameKinds lists the items of some of all kinds. It adds their ways, unless an item has all of its kinds.

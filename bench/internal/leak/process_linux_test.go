@@ -19,7 +19,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/internal/inspect"
 	"github.com/nacos-tck/nacos-tck/bench/internal/leak/traffic"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 

@@ -13,7 +13,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/internal/heap"
 	"github.com/nacos-tck/nacos-tck/bench/internal/inspect"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
 // figure is one of the constants, or the name of a Java class. It can follow "keeps 1".

@@ -13,7 +13,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/internal/inspect"
 	"github.com/nacos-tck/nacos-tck/bench/result"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
 var (

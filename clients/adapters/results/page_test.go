@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/clients"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

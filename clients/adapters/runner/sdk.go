@@ -13,7 +13,7 @@ import (
 	"sync"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
-	"github.com/nacos-tck/nacos-tck/internal/launch/process"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/process"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 

@@ -10,7 +10,7 @@ import (
 	"regexp"
 	"sync"
 
-	"github.com/nacos-tck/nacos-tck/internal/launch/shell"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/shell"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 )

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/launch/process/supervisor"
-	"github.com/nacos-tck/nacos-tck/internal/launch/shell"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/process/supervisor"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/shell"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )

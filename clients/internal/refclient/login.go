@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/session/javaclient"
+	"github.com/nacos-tck/nacos-tck/fixtures/session/javaclient"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 

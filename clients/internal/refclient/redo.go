@@ -6,7 +6,7 @@ import (
 	"maps"
 	"sync"
 
-	"github.com/nacos-tck/nacos-tck/internal/session/javaclient"
+	"github.com/nacos-tck/nacos-tck/fixtures/session/javaclient"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 

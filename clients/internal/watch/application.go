@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
-	"github.com/nacos-tck/nacos-tck/internal/launch/process"
-	"github.com/nacos-tck/nacos-tck/internal/launch/process/supervisor"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/process"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/process/supervisor"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/wire/memnet"

@@ -9,7 +9,7 @@ import (
 	"github.com/prometheus/procfs"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
-	"github.com/nacos-tck/nacos-tck/internal/launch/process"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/process"
 )
 
 // listeningPorts returns the TCP ports on which the processes below one listen. It reports false on systems without /proc. It

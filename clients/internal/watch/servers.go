@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
-	"github.com/nacos-tck/nacos-tck/internal/launch"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/config"
@@ -35,8 +35,7 @@ func acceptAnyLogin(r refserver.IncomingRequest) *refserver.Failure {
 // access makes the servers ask for a login where the servers of a snapshot did, because other users of this machine reach their ports.
 // The application keeps its account, whose hash is in the snapshot. A snapshot without contents has neither secrets nor such hashes.
 func access(data seed.Seed, line behaviour.Behaviour) refserver.Option {
-	s := snapshot.Snapshot{Seed: data}
-	if s.WasOpen() || !s.About().Contents {
+	if data.WasOpen() || !data.About().Contents {
 		return refserver.WithRequestFilter(acceptAnyLogin)
 	}
 
@@ -47,13 +46,13 @@ func access(data seed.Seed, line behaviour.Behaviour) refserver.Option {
 	a.Secret = keys.Secret
 	a.IdentityKey = launch.IdentityKey
 	a.IdentityValue = keys.Identity
-	if !s.HasAdministrator() {
+	if !data.HasAdministrator() {
 		a.Password = rand.Text()
 	}
 
 	// Only Nacos 3 can protect its API for administrators alone.
-	ofClients, _, _ := s.Logins()
-	a.Open = ofClients || s.About().Anonymous[snapshot.ReadConfigs] != snapshot.Allowed || snapshot.IsBefore(line.Server.Version, "3.0.0")
+	ofClients, _, _ := data.Logins()
+	a.Open = ofClients || data.About().Anonymous[seed.ReadConfigs] != seed.Allowed || release.Compare(line.Server.Version, "3.0.0") < 0
 	a.Hardened = a.Open
 
 	return refserver.WithAuthentication(a)

@@ -8,12 +8,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/sequence"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/view"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
-	"github.com/nacos-tck/nacos-tck/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/operations"
 )
 
 // save writes the sequence of a finding, and its script if it has one. It returns the name of the first file.
@@ -48,7 +48,7 @@ func (e *explorer) script(f finding) (text string, isPossible bool) {
 		if !hasRequest || needsMoreThanCurl || callerOf(step) != "" {
 			return "", false
 		}
-		command := description.Curl(r.HTTPRequest, "NACOS")
+		command := operations.Curl(r.HTTPRequest, "NACOS")
 		if formatOf(step, steps) == view.Content { // type and checksum are headers
 			command += " -i"
 		}
@@ -59,7 +59,7 @@ func (e *explorer) script(f finding) (text string, isPossible bool) {
 	}
 	lines = append(lines, "# Clean up.")
 	for _, r := range slices.Backward(undoRequests(steps, f.target.names, e.target.Target.API)) {
-		lines = append(lines, description.Curl(r.HTTPRequest, "NACOS")+" >/dev/null")
+		lines = append(lines, operations.Curl(r.HTTPRequest, "NACOS")+" >/dev/null")
 	}
 	return strings.Join(lines, "\n") + "\n", true
 }

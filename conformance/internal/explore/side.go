@@ -8,11 +8,11 @@ import (
 	"sync"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/sequence"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/harm"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -80,7 +80,6 @@ func ChecksLogins(ctx context.Context, t *fixtures.Target) bool {
 	}
 	anonymous := *t
 	anonymous.Credentials = nil
-	anonymous.Token = "" //nolint:staticcheck // the deprecated field would still authenticate
 	read := t.API.GetConfig(api.Config{DataID: "tck-probe"})
 	return api.HTTPAnswer(anonymous.HTTPOptions().Send(ctx, read.HTTPRequest, client.RequestTimeout)).IsForbidden()
 }

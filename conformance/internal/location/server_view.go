@@ -10,8 +10,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/neterror"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -33,7 +33,7 @@ func (s *Sweep) newCheck(example *testcase.Case) engine.Check {
 	}
 
 	if example.Class == testcase.ByCaller {
-		check.Scenarios = []string{scenarioOf(description.AuthArea, testcase.NoRisk)}
+		check.Scenarios = []string{scenarioOf(operations.AuthArea, testcase.NoRisk)}
 		check.Rule.Description = "The server must permit each route only to the callers who have its permission."
 		check.Rule.Level = reports.Must
 	}

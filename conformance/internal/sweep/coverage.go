@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/gate/routes"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/routes"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -29,7 +29,7 @@ func coverage(run *reports.Run, results map[string]reports.CheckResult) reports.
 	for _, r := range all {
 		names = append(names, routes.AsDescribed(r.Name))
 	}
-	omissions := description.Omissions(names)
+	omissions := operations.Omissions(names)
 
 	type group struct{ area, reason string }
 	untested := map[group][]string{}
@@ -72,8 +72,8 @@ func coverage(run *reports.Run, results map[string]reports.CheckResult) reports.
 
 // knownRoutes returns the routes of the reference server.
 func knownRoutes(line string) (all []reports.Route) {
-	described := description.Load().Routes
-	for _, a := range description.LoadUnrecorded() {
+	described := operations.Load().Routes
+	for _, a := range operations.LoadUnrecorded() {
 		described = slices.Concat(described, a.Routes())
 	}
 
@@ -82,7 +82,7 @@ func knownRoutes(line string) (all []reports.Route) {
 		checks[r.String()] = append(checks[r.String()], testcase.ExamplesOf(r)[0].Check())
 	}
 
-	for _, name := range description.ServedBy(line) {
+	for _, name := range operations.ServedBy(line) {
 		all = append(all, reports.Route{Name: name, Checks: checks[name]})
 	}
 	return all

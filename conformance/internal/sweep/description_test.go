@@ -8,17 +8,17 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/golden"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 )
 
 // checksByRoute returns the ids of the checks that send each described route.
 func checksByRoute() map[string][]string {
 	checks := map[string][]string{}
-	for _, r := range slices.Concat(description.Load().Routes, new(Sweep).unrecordedRoutes()) {
+	for _, r := range slices.Concat(operations.Load().Routes, new(Sweep).unrecordedRoutes()) {
 		checks[r.String()] = append(checks[r.String()], "`"+testcase.ExamplesOf(r)[0].Check()+"`")
 	}
 	return checks
@@ -29,12 +29,12 @@ func TestEachRouteIsDescribedOrOmitted(t *testing.T) {
 	lines, reasons := map[string][]string{}, map[string]string{}
 	for _, name := range release.Lines() {
 		l := testcase.NewLine(name)
-		maps.Copy(reasons, description.Omissions(l.Served))
+		maps.Copy(reasons, operations.Omissions(l.Served))
 		for _, route := range l.Served {
 			lines[route] = append(lines[route], name)
 		}
 	}
-	for _, r := range description.Load().Routes {
+	for _, r := range operations.Load().Routes {
 		if lines[r.String()] == nil {
 			t.Errorf("%s is described, but no line serves it", r)
 		}
@@ -54,14 +54,14 @@ func TestEachRouteIsDescribedOrOmitted(t *testing.T) {
 
 // TestStepsNameWhatExists matters because a line leaves out the steps that it does not know.
 func TestStepsNameWhatExists(t *testing.T) {
-	for _, a := range description.Load().Areas {
+	for _, a := range operations.Load().Areas {
 		steps := slices.Concat(slices.Concat(slices.Collect(maps.Values(a.States)), slices.Collect(maps.Values(a.Changes)))...)
 		situations := slices.Collect(maps.Values(a.Stored))
 		for _, race := range a.Races {
-			situations = append(situations, description.Situation{Given: race.Given, Reads: slices.Concat(race.Steps, race.Reads)})
+			situations = append(situations, operations.Situation{Given: race.Given, Reads: slices.Concat(race.Steps, race.Reads)})
 		}
 		for _, op := range a.Operations {
-			situations = append(situations, description.Situation{Given: op.Given, Reads: op.Reads}, description.Situation{Given: op.Needs, Reads: op.Undo})
+			situations = append(situations, operations.Situation{Given: op.Given, Reads: op.Reads}, operations.Situation{Given: op.Needs, Reads: op.Undo})
 			for _, s := range op.Cases {
 				situations = append(situations, s)
 				steps = append(steps, op.Name+" "+s.With)
@@ -83,7 +83,7 @@ func TestStepsNameWhatExists(t *testing.T) {
 func checkStep(t *testing.T, text string) {
 	name, with, _ := strings.Cut(text, " ")
 	name, _, _ = strings.Cut(name, ".")
-	op := description.Load().Operations[name]
+	op := operations.Load().Operations[name]
 	if op == nil && name != testcase.Pause && name != testcase.Reload {
 		t.Fatalf("%q names no operation", text)
 	}

@@ -12,9 +12,9 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/distribution"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 )
 
 var distFlag = flag.String("dist", "", "the folder or archive of a distribution")

@@ -11,12 +11,12 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -66,7 +66,7 @@ func acceptAll(t *testing.T, run *reports.Run) []reports.Acceptance {
 }
 
 func healthy(cases []*testcase.Case) mutant {
-	return mutant{"no defect", cases, func(r description.Request, next send.Transport) send.Response { return next(r) }}
+	return mutant{"no defect", cases, func(r operations.Request, next send.Transport) send.Response { return next(r) }}
 }
 
 // worseningMutants returns pairs of defects at one place: two values of a property, or a refused write and a lost write.
@@ -111,9 +111,9 @@ func TestAnExcusedMutantPassesAndAWorseMutantFails(t *testing.T) {
 }
 
 // sometimes returns the mutant with another answer to every nth request.
-func (m mutant) sometimes(n int32, answer func(description.Request) send.Response) mutant {
+func (m mutant) sometimes(n int32, answer func(operations.Request) send.Response) mutant {
 	var count atomic.Int32
-	return mutant{m.name + ", and a rare defect", m.cases, func(r description.Request, next send.Transport) send.Response {
+	return mutant{m.name + ", and a rare defect", m.cases, func(r operations.Request, next send.Transport) send.Response {
 		if count.Add(1)%n == 0 {
 			return answer(r)
 		}
@@ -124,13 +124,13 @@ func (m mutant) sometimes(n int32, answer func(description.Request) send.Respons
 func TestARefusalInTheBaselineExcusesNoOtherFailure(t *testing.T) {
 	testenv.Repetitive(t)
 	cases := standardOf("2.5").ByCheck["naming.sweep.update-service.v1"]
-	refusing := mutant{"a refusal", cases, func(r description.Request, next send.Transport) send.Response {
+	refusing := mutant{"a refusal", cases, func(r operations.Request, next send.Transport) send.Response {
 		if r.FieldsIn("")["protectThreshold"] == "1" {
 			return withStatus(http.StatusBadRequest)
 		}
 		return next(r)
 	}}
-	drop := func(description.Request) send.Response { return send.Failed(http.ErrAbortHandler) }
+	drop := func(operations.Request) send.Response { return send.Failed(http.ErrAbortHandler) }
 
 	first, bad := refusing.runAgainst(t, nil, nil)
 	if first.Exit != reports.ExitFailed {
@@ -147,7 +147,7 @@ func TestWritesThatAreLostInCasesWithoutARecordingFail(t *testing.T) {
 	_, good := m.runAgainst(t, nil, nil)
 
 	var count atomic.Int32
-	losing := mutant{"each first write is lost", m.cases, func(r description.Request, next send.Transport) send.Response {
+	losing := mutant{"each first write is lost", m.cases, func(r operations.Request, next send.Transport) send.Response {
 		if int(count.Add(1)) <= len(m.cases) {
 			return success(r)
 		}
@@ -158,8 +158,8 @@ func TestWritesThatAreLostInCasesWithoutARecordingFail(t *testing.T) {
 
 func TestAnAcceptedStatusHoldsTheEffect(t *testing.T) {
 	cases := standardOf("2.5").ByCheck["naming.sweep.update-service.v1"][:1]
-	refusing := mutant{"a refusal", cases, func(description.Request, send.Transport) send.Response { return withStatus(http.StatusConflict) }}
-	writing := mutant{"a refusal with an effect", cases, func(r description.Request, next send.Transport) send.Response {
+	refusing := mutant{"a refusal", cases, func(operations.Request, send.Transport) send.Response { return withStatus(http.StatusConflict) }}
+	writing := mutant{"a refusal with an effect", cases, func(r operations.Request, next send.Transport) send.Response {
 		next(r)
 		return withStatus(http.StatusConflict)
 	}}
@@ -187,7 +187,7 @@ func TestARunThatWritesAFileSeesBothOrdersOfARace(t *testing.T) {
 
 	// The defect shows only if the rival has ended before the request begins. In virtual time, no race without a delay has that order.
 	var rivalEnded atomic.Pointer[time.Time]
-	garbles := mutant{"garbles the later write", []*testcase.Case{race}, func(r description.Request, next send.Transport) send.Response {
+	garbles := mutant{"garbles the later write", []*testcase.Case{race}, func(r operations.Request, next send.Transport) send.Response {
 		content := r.FieldsIn("")["content"]
 		if ended := rivalEnded.Load(); content == "a" && ended != nil && time.Since(*ended) > 0 {
 			r.Fields["content"] = r.Fields["dataId"]

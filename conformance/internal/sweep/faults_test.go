@@ -13,16 +13,16 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // verdictWith runs one check against a reference server whose route has a fault.
-func verdictWith(t *testing.T, subject judge.Subject, check string, serve func(description.Request, send.Transport) send.Response) (result reports.Result) {
+func verdictWith(t *testing.T, subject judge.Subject, check string, serve func(operations.Request, send.Transport) send.Response) (result reports.Result) {
 	options := fullSweep("2.5").options
 	options.Subject = subject
 	s := New(options)
@@ -48,9 +48,9 @@ func withStatus(status int) send.Response {
 
 func TestWhichFaultsFailWhichBuilds(t *testing.T) {
 	const update = "naming.sweep.update-service.v1"
-	dropOne := func() func(description.Request, send.Transport) send.Response {
+	dropOne := func() func(operations.Request, send.Transport) send.Response {
 		var count atomic.Int32
-		return func(r description.Request, next send.Transport) send.Response {
+		return func(r operations.Request, next send.Transport) send.Response {
 			if len(r.FieldsIn("")) == 5 && r.FieldsIn("")["protectThreshold"] == "1" && count.Add(1) == 1 {
 				return success(r)
 			}
@@ -61,38 +61,38 @@ func TestWhichFaultsFailWhichBuilds(t *testing.T) {
 	for name, test := range map[string]struct {
 		check string
 		// serve returns the fault for one run.
-		serve func() func(description.Request, send.Transport) send.Response
+		serve func() func(operations.Request, send.Transport) send.Response
 		// says is a part of the reason. A SNAPSHOT gets only a warning if the fault may be intended.
 		says          string
 		mayBeIntended bool
 	}{
 		"one write is lost": {check: update, serve: dropOne, says: "the same write has worked later"},
-		"all writes are lost": {check: update, says: "afterwards", serve: always(func(r description.Request, _ send.Transport) send.Response {
+		"all writes are lost": {check: update, says: "afterwards", serve: always(func(r operations.Request, _ send.Transport) send.Response {
 			return success(r)
 		})},
-		"a client error is a server error": {check: update, says: "the status is 500", serve: always(func(r description.Request, next send.Transport) send.Response {
+		"a client error is a server error": {check: update, says: "the status is 500", serve: always(func(r operations.Request, next send.Transport) send.Response {
 			answer := next(r)
 			if answer.Status == http.StatusBadRequest {
 				return withStatus(http.StatusInternalServerError)
 			}
 			return answer
 		})},
-		"a refused write has an effect": {check: update, says: "later reads show a change", serve: always(func(r description.Request, next send.Transport) send.Response {
+		"a refused write has an effect": {check: update, says: "later reads show a change", serve: always(func(r operations.Request, next send.Transport) send.Response {
 			answer := next(r)
 			if strings.Contains(r.FieldsIn("")["metadata"], "zone=b") {
 				return withStatus(http.StatusBadRequest)
 			}
 			return answer
 		})},
-		"a read finds nothing": {check: "config.sweep.get-beta.v1", mayBeIntended: true, says: "it shows nothing", serve: always(func(description.Request, send.Transport) send.Response {
+		"a read finds nothing": {check: "config.sweep.get-beta.v1", mayBeIntended: true, says: "it shows nothing", serve: always(func(operations.Request, send.Transport) send.Response {
 			return send.Response{Answer: api.Answer{Status: http.StatusOK, Body: `{"code":200,"data":null}`}}
 		})},
-		"a read finds what does not exist": {check: "config.sweep.get-beta.v1", mayBeIntended: true, says: "it shows the item", serve: always(func(r description.Request, next send.Transport) send.Response {
+		"a read finds what does not exist": {check: "config.sweep.get-beta.v1", mayBeIntended: true, says: "it shows the item", serve: always(func(r operations.Request, next send.Transport) send.Response {
 			answer := next(r)
 			answer.Body = strings.Replace(answer.Body, `"data":null`, `"data":{"content":"beta"}`, 1)
 			return answer
 		})},
-		"a valid value is refused": {check: update, mayBeIntended: true, says: "on Nacos it is accepted", serve: always(func(r description.Request, next send.Transport) send.Response {
+		"a valid value is refused": {check: update, mayBeIntended: true, says: "on Nacos it is accepted", serve: always(func(r operations.Request, next send.Transport) send.Response {
 			if r.FieldsIn("")["protectThreshold"] == "1" {
 				return withStatus(http.StatusBadRequest)
 			}
@@ -114,13 +114,13 @@ func TestWhichFaultsFailWhichBuilds(t *testing.T) {
 	}
 }
 
-func always(serve func(description.Request, send.Transport) send.Response) func() func(description.Request, send.Transport) send.Response {
-	return func() func(description.Request, send.Transport) send.Response { return serve }
+func always(serve func(operations.Request, send.Transport) send.Response) func() func(operations.Request, send.Transport) send.Response {
+	return func() func(operations.Request, send.Transport) send.Response { return serve }
 }
 
 func TestLateWriteIsNoLoss(t *testing.T) {
 	var count atomic.Int32
-	result := verdictWith(t, judge.Subject{Release: "2.5.1"}, "naming.sweep.update-service.v1", func(r description.Request, next send.Transport) send.Response {
+	result := verdictWith(t, judge.Subject{Release: "2.5.1"}, "naming.sweep.update-service.v1", func(r operations.Request, next send.Transport) send.Response {
 		if r.FieldsIn("")["protectThreshold"] == "1" && count.Add(1) == 1 {
 			time.AfterFunc(2*time.Second, func() { next(r) })
 			return success(r)
@@ -140,7 +140,7 @@ func TestSlowReadsMeetTheirInstancesOnAServerThatIgnoresLongTimeouts(t *testing.
 			s := fullSweep("2.5")
 			s.options.Answers = baseline.New()
 			s.intercept = func(next send.Transport) send.Transport {
-				return func(r description.Request) send.Response {
+				return func(r operations.Request) send.Response {
 					if strings.Contains(r.FieldsIn("")["metadata"], "preserved.") {
 						r.Fields = maps.Clone(r.Fields)
 						delete(r.Fields, "metadata")
@@ -204,7 +204,7 @@ func errorsAfterSlowWrite(t *testing.T, check string, delay time.Duration, answe
 	var writes atomic.Int32
 	var isNext atomic.Bool
 	s.intercept = func(next send.Transport) send.Transport {
-		return func(r description.Request) send.Response {
+		return func(r operations.Request) send.Response {
 			if r.Route == ordinary.Route && writes.Add(1) == 1 {
 				time.Sleep(delay)
 				isNext.Store(true)

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -42,7 +42,7 @@ func (s *Sweep) newInputCases() map[string][]*testcase.Case {
 // inputChecks returns the same checks for all releases. The newest line has cases for each of them.
 func (s *Sweep) inputChecks() (all []engine.Check) {
 	lines := release.Lines()
-	var operations []*description.Operation
+	var operations []*operations.Operation
 
 	for _, c := range testcase.NewLine(lines[len(lines)-1]).InputCases() {
 		if !slices.Contains(operations, c.Route.Operation) {
@@ -53,7 +53,7 @@ func (s *Sweep) inputChecks() (all []engine.Check) {
 	return all
 }
 
-func (s *Sweep) inputCheck(op *description.Operation) engine.Check {
+func (s *Sweep) inputCheck(op *operations.Operation) engine.Check {
 	check := s.comparingCheck(InputsScenario, testcase.InputsCheck(op), "store the same for "+op.Name+" as in the baseline, also after a restart")
 
 	rule := &check.Rule
@@ -66,7 +66,7 @@ func (s *Sweep) inputCheck(op *description.Operation) engine.Check {
 	return check
 }
 
-func (s *Sweep) obstacleToInputs(op *description.Operation) (string, reports.Obstacle) {
+func (s *Sweep) obstacleToInputs(op *operations.Operation) (string, reports.Obstacle) {
 	cases := s.inputs()[testcase.InputsCheck(op)]
 	isAllowed := func(c *testcase.Case) bool { return s.deployment.ObstacleTo(c) == "" }
 
@@ -75,7 +75,7 @@ func (s *Sweep) obstacleToInputs(op *description.Operation) (string, reports.Obs
 		return "Nacos " + s.line.Version + " lacks the operation", reports.ObstacleRelease
 	case !slices.ContainsFunc(cases, isAllowed):
 		return s.deployment.ObstacleTo(cases[0]), reports.ObstacleSetting
-	case op.Area.Name == description.AuthArea && !s.options.HasLogin:
+	case op.Area.Name == operations.AuthArea && !s.options.HasLogin:
 		return cmp.Or(s.options.NoLogin, "the check needs a server with a login"), reports.ObstacleNoLogin
 	}
 	return "", ""

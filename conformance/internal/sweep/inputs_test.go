@@ -16,11 +16,11 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -41,7 +41,7 @@ func sendInputs(t *testing.T, old *baseline.File, lostPart string) (run inputsRu
 
 	var firstSeen sync.Map // the number of restarts, by name
 	s.intercept = func(next send.Transport) send.Transport {
-		return func(r description.Request) send.Response {
+		return func(r operations.Request) send.Response {
 			name := r.FieldsIn("")["dataId"]
 			restarts, _ := firstSeen.LoadOrStore(name, run.restarts)
 
@@ -106,14 +106,14 @@ func TestGeneratedValuesNeedStorageThatEndsWithTheRun(t *testing.T) {
 	}
 }
 
-type server = func(description.Request, send.Transport) send.Response
+type server = func(operations.Request, send.Transport) send.Response
 
-func passOn(r description.Request, next send.Transport) send.Response { return next(r) }
+func passOn(r operations.Request, next send.Transport) send.Response { return next(r) }
 
 // withOneBlankUser accepts only the first user with a blank name, as Nacos does with Derby.
 func withOneBlankUser() server {
 	var exists atomic.Bool
-	return func(r description.Request, next send.Transport) (answer send.Response) {
+	return func(r operations.Request, next send.Transport) (answer send.Response) {
 		if r.Route.Name != "create-user" || strings.TrimSpace(r.FieldsIn("")["username"]) != "" {
 			return next(r)
 		}
@@ -130,7 +130,7 @@ func withOneBlankUser() server {
 // spoiledByBlankService fails the search in all namespaces after a read with a blank name.
 func spoiledByBlankService() server {
 	var isSpoiled atomic.Bool
-	return func(r description.Request, next send.Transport) send.Response {
+	return func(r operations.Request, next send.Transport) send.Response {
 		fields := r.FieldsIn("")
 		if r.Route.Name == "get-service" && fields["serviceName"] == "" {
 			isSpoiled.Store(true)
@@ -152,7 +152,7 @@ func spoiledByBlankService() server {
 // withoutListeners gives its first lists of listeners no entry, after a time.
 func withoutListeners(after time.Duration) server {
 	var seen sync.Map
-	return func(r description.Request, next send.Transport) send.Response {
+	return func(r operations.Request, next send.Transport) send.Response {
 		answer := next(r)
 		_, isRepeated := seen.LoadOrStore(r.Command(), true)
 		if r.Route.Name == "list-listeners" && answer.Status == http.StatusOK && !isRepeated {

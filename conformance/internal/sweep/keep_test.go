@@ -18,30 +18,30 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // keep sends the cases of some checks to a reference server, and returns their answers and how they differ from a baseline.
-func keep(t *testing.T, old *baseline.File, serve func(description.Request, send.Transport) send.Response, checks ...string) (*baseline.File, []reports.Difference) {
+func keep(t *testing.T, old *baseline.File, serve func(operations.Request, send.Transport) send.Response, checks ...string) (*baseline.File, []reports.Difference) {
 	return keepInRound(t, Round{}, old, serve, checks...)
 }
 
 // keepInRound is keep for a run that repeats suspects.
 func keepInRound(
-	t *testing.T, round Round, old *baseline.File, serve func(description.Request, send.Transport) send.Response, checks ...string,
+	t *testing.T, round Round, old *baseline.File, serve func(operations.Request, send.Transport) send.Response, checks ...string,
 ) (*baseline.File, []reports.Difference) {
 	s := fullSweep("2.5")
 	s.options.Answers = baseline.New()
 	s.oracle.Baseline = old
 	s.oracle.Round = round
 	s.intercept = func(next send.Transport) send.Transport {
-		return func(r description.Request) send.Response { return serve(r, next) }
+		return func(r operations.Request) send.Response { return serve(r, next) }
 	}
 
 	var cases []*testcase.Case
@@ -66,7 +66,7 @@ func keepInRound(
 
 func TestSubscriptionWithoutANamespaceSpoilsNoOtherCase(t *testing.T) {
 	var isSpoiled atomic.Bool
-	asNacos := func(r description.Request, next send.Transport) send.Response {
+	asNacos := func(r operations.Request, next send.Transport) send.Response {
 		if _, hasNamespace := r.FieldsIn("")["namespace"]; r.Route.ID() == "subscribe.grpc" && !hasNamespace {
 			isSpoiled.Store(true)
 		}
@@ -94,7 +94,7 @@ func TestSubscriptionWithoutANamespaceSpoilsNoOtherCase(t *testing.T) {
 func TestSubscriptionsWithoutANamespaceDoNotSpoilEachOther(t *testing.T) {
 	var mu sync.Mutex
 	var sent []time.Time
-	keep(t, nil, func(r description.Request, next send.Transport) send.Response {
+	keep(t, nil, func(r operations.Request, next send.Transport) send.Response {
 		if _, hasNamespace := r.FieldsIn("")["namespace"]; r.Path == "SubscribeServiceRequest" && !hasNamespace {
 			mu.Lock()
 			sent = append(sent, time.Now())
@@ -115,7 +115,7 @@ func TestExtraCasesHaveAnAbsentLabelAndNullInAnObject(t *testing.T) {
 	lacksLabel := func(c *testcase.Case) bool {
 		request := c.Route.Request(c.ForRequestAndReads.And(c.ForRequest))
 		_, hasLabel := send.SetupFor(request, c.Origin).Labels["AppName"]
-		return !hasLabel && strings.TrimSpace(request.FieldsIn(description.Header)["app"]) != ""
+		return !hasLabel && strings.TrimSpace(request.FieldsIn(operations.Header)["app"]) != ""
 	}
 	if !slices.ContainsFunc(s.casesOf("naming.sweep.subscribe.grpc"), lacksLabel) {
 		t.Error("expected a subscription with the header app and without the label AppName")
@@ -131,8 +131,8 @@ func TestExtraCasesHaveAnAbsentLabelAndNullInAnObject(t *testing.T) {
 
 func TestWhatOtherCallersHaveStoredIsNoDifference(t *testing.T) {
 	const check = "auth.sweep.callers.list-configs-v1"
-	listing := func(entries string) func(description.Request, send.Transport) send.Response {
-		return func(r description.Request, next send.Transport) send.Response {
+	listing := func(entries string) func(operations.Request, send.Transport) send.Response {
+		return func(r operations.Request, next send.Transport) send.Response {
 			answer := next(r)
 			if r.Route.ID() == "list-configs.v1" && answer.Status == 200 {
 				answer.Body = entries
@@ -152,10 +152,10 @@ func TestNoOtherValueHidesWhatAnInputDoesInAState(t *testing.T) {
 		"config.sweep.get-config.v1-client": {"header:Vipserver-Tag", "header:X-Real-IP", "header:X-Forwarded-For"},
 		"config.sweep.publish.v2":           {"srcUser"},
 	} {
-		old, _ := keep(t, nil, func(r description.Request, next send.Transport) send.Response { return next(r) }, check)
+		old, _ := keep(t, nil, func(r operations.Request, next send.Transport) send.Response { return next(r) }, check)
 
 		for _, name := range names {
-			_, differences := keep(t, old, func(r description.Request, next send.Transport) send.Response {
+			_, differences := keep(t, old, func(r operations.Request, next send.Transport) send.Response {
 				r.Fields = maps.Clone(r.Fields)
 				delete(r.Fields, name)
 				return next(r)
@@ -173,8 +173,8 @@ func TestNoOtherValueHidesWhatAnInputDoesInAState(t *testing.T) {
 
 func TestCasesWithBlankAccountsComeInAFixedOrder(t *testing.T) {
 	var mu sync.Mutex
-	var operations []string
-	keep(t, nil, func(r description.Request, next send.Transport) send.Response {
+	var created []string
+	keep(t, nil, func(r operations.Request, next send.Transport) send.Response {
 		key := "role"
 		if r.Route.Name == "create-user" {
 			key = "username"
@@ -182,14 +182,14 @@ func TestCasesWithBlankAccountsComeInAFixedOrder(t *testing.T) {
 
 		if strings.HasPrefix(r.Route.Name, "create-") && r.FieldsIn("")[key] == " " {
 			mu.Lock()
-			operations = append(operations, r.Route.Name)
+			created = append(created, r.Route.Name)
 			mu.Unlock()
 		}
 		return next(r)
 	}, "auth.sweep.harmful.create-role-v1", "auth.sweep.harmful.create-permission-v1", "auth.sweep.harmful.create-user-v1")
 
-	if expected := []string{"create-user", "create-permission", "create-role"}; !slices.Equal(slices.Compact(operations), expected) {
-		t.Errorf("expected the order %v, found %v", expected, operations)
+	if expected := []string{"create-user", "create-permission", "create-role"}; !slices.Equal(slices.Compact(created), expected) {
+		t.Errorf("expected the order %v, found %v", expected, created)
 	}
 }
 
@@ -218,9 +218,9 @@ func TestCasesThatRunAloneWaitForTheirData(t *testing.T) {
 }
 
 // forgetRoles returns a server that forgets the first roles for which it gets a permission with a blank resource.
-func forgetRoles(count int) func(description.Request, send.Transport) send.Response {
+func forgetRoles(count int) func(operations.Request, send.Transport) send.Response {
 	var requests atomic.Int32
-	return func(r description.Request, next send.Transport) send.Response {
+	return func(r operations.Request, next send.Transport) send.Response {
 		if r.Route.Name != "create-permission" || r.FieldsIn("")["resource"] != " " {
 			return next(r)
 		}
@@ -246,11 +246,11 @@ func TestOneReloadOfRolesDoesNotBecomeTheBaseline(t *testing.T) {
 }
 
 // withSharedState returns a server with one log level and a default namespace that can be renamed, as gonacos has them.
-func withSharedState() func(description.Request, send.Transport) send.Response {
+func withSharedState() func(operations.Request, send.Transport) send.Response {
 	var mu sync.Mutex
 	state := map[string]string{}
 
-	return func(r description.Request, next send.Transport) send.Response {
+	return func(r operations.Request, next send.Transport) send.Response {
 		time.Sleep(rand.N(20 * time.Millisecond))
 		answer := next(r)
 		fields := r.FieldsIn("")
@@ -286,7 +286,7 @@ func TestAnAttemptThatOutlastsItsLockIsDiscarded(t *testing.T) {
 
 	for delay, expected := range map[time.Duration]send.DiscardReason{0: send.Usable, 31 * time.Second: "expired-data"} {
 		s.intercept = func(next send.Transport) send.Transport {
-			return func(r description.Request) send.Response {
+			return func(r operations.Request) send.Response {
 				if r.Route.Name == "unlock" {
 					time.Sleep(delay) // as in the queue of a busy run
 				}

@@ -13,13 +13,13 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -28,11 +28,11 @@ type mutant struct {
 	name string
 	// cases are the cases of the check that must notice it.
 	cases []*testcase.Case
-	serve func(r description.Request, next send.Transport) send.Response
+	serve func(r operations.Request, next send.Transport) send.Response
 }
 
-func success(r description.Request) send.Response {
-	if r.Route.API == description.GRPC {
+func success(r operations.Request) send.Response {
+	if r.Route.API == operations.GRPC {
 		return send.Response{Answer: api.Answer{Type: "Response", Body: `{"resultCode":200}`}}
 	}
 	return send.Response{Answer: api.Answer{Status: http.StatusOK, Body: "ok"}}
@@ -41,21 +41,21 @@ func success(r description.Request) send.Response {
 // mutantsOfRequests derives mutants from the description of a route. varies reports whether the cases give a parameter other values.
 func mutantsOfRequests(cases []*testcase.Case, varies func(key string) bool) (all []mutant) {
 	route := cases[0].Route
-	add := func(name string, serve func(description.Request, send.Transport) send.Response) {
+	add := func(name string, serve func(operations.Request, send.Transport) send.Response) {
 		all = append(all, mutant{route.ID() + " " + name, cases, serve})
 	}
 
-	add("is missing", func(description.Request, send.Transport) send.Response {
+	add("is missing", func(operations.Request, send.Transport) send.Response {
 		return send.Response{Answer: api.Answer{Status: http.StatusNotFound}}
 	})
 	if route.IsWrite() {
-		add("does nothing", func(r description.Request, _ send.Transport) send.Response { return success(r) })
+		add("does nothing", func(r operations.Request, _ send.Transport) send.Response { return success(r) })
 	}
 
 	for _, key := range route.Parameters {
 		// The labels of a connection are sent before a mutant sees the request.
-		if name := route.NameOf(key); name != "" && !strings.HasPrefix(name, description.Label) && varies(key) {
-			add("ignores "+key, func(r description.Request, next send.Transport) send.Response {
+		if name := route.NameOf(key); name != "" && !strings.HasPrefix(name, operations.Label) && varies(key) {
+			add("ignores "+key, func(r operations.Request, next send.Transport) send.Response {
 				r.Fields = maps.Clone(r.Fields)
 				delete(r.Fields, name)
 				return next(r)
@@ -81,7 +81,7 @@ func editProperty(cases []*testcase.Case, title, name string, edit func(object m
 		}
 	}
 
-	return mutant{cases[0].Route.ID() + " " + title + " " + name, cases, func(r description.Request, next send.Transport) send.Response {
+	return mutant{cases[0].Route.ID() + " " + title + " " + name, cases, func(r operations.Request, next send.Transport) send.Response {
 		answer := next(r)
 		decoder := json.NewDecoder(strings.NewReader(answer.Body))
 		decoder.UseNumber()
@@ -131,7 +131,7 @@ func propertiesOf(s *judge.Standard, ordinary *testcase.Case) []string {
 	return slices.Sorted(maps.Keys(properties))
 }
 
-func ignoreRefusal(r description.Request, next send.Transport) send.Response {
+func ignoreRefusal(r operations.Request, next send.Transport) send.Response {
 	a := next(r)
 	if a.IsRefused() {
 		return success(r)
@@ -140,7 +140,7 @@ func ignoreRefusal(r description.Request, next send.Transport) send.Response {
 }
 
 func (m mutant) intercept(next send.Transport) send.Transport {
-	return func(r description.Request) send.Response {
+	return func(r operations.Request) send.Response {
 		if r.Route != m.cases[0].Route {
 			return next(r)
 		}
@@ -325,7 +325,7 @@ func TestBaselineNoticesGeneratedMutants(t *testing.T) {
 
 				target := protected.Start(inner, line)
 				kept := keepAnswers(inner, s, target, cases)
-				unchanged := mutant{cases: cases, serve: func(r description.Request, next send.Transport) send.Response { return next(r) }}
+				unchanged := mutant{cases: cases, serve: func(r operations.Request, next send.Transport) send.Response { return next(r) }}
 				differs := func() bool { return unchanged.isNoticedWith(inner, kept, line, target) }
 				if !slices.Contains([]bool{differs(), differs(), differs()}, false) { // as in a run, a difference must repeat
 					t.Errorf("line %s: %s differs without a mutant", line, ordinary.Route.ID())

@@ -19,13 +19,13 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/gate"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/mutants"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/refserver/mutants"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // agingServer is a reference server on which an item ages.
@@ -36,7 +36,7 @@ type agingServer struct {
 	// change may replace an answer, at a time since the start of the test.
 	change func(route string, age time.Duration, answer *send.Response)
 	// widespread has the changes that the other scenarios have found.
-	widespread []gate.Replacement
+	widespread []changes.Replacement
 }
 
 func (server agingServer) run(t *testing.T, check string, old *baseline.File) (_ *baseline.File, result reports.BaselineComparison) {
@@ -49,7 +49,7 @@ func (server agingServer) run(t *testing.T, check string, old *baseline.File) (_
 
 	var began time.Time
 	s.intercept = func(next send.Transport) send.Transport {
-		return func(r description.Request) send.Response {
+		return func(r operations.Request) send.Response {
 			time.Sleep(rand.N(server.latency + 1))
 			answer := next(r)
 			if server.change != nil {

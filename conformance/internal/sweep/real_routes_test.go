@@ -7,10 +7,10 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/gate/routes"
-	"github.com/nacos-tck/nacos-tck/internal/launch/dist"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/dist"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/routes"
 )
 
 var routesFlag = flag.String("routes", "", "a distribution, such as nacos-server-2.5.1.zip")
@@ -24,7 +24,7 @@ func TestRealRoutes(t *testing.T) {
 	for _, r := range must(routes.Read(build.Jars())).Routes {
 		official = append(official, routes.AsDescribed(r.Name()))
 	}
-	checks, reasons := checksByRoute(), description.Omissions(official)
+	checks, reasons := checksByRoute(), operations.Omissions(official)
 
 	for _, route := range official {
 		if checks[route] == nil && reasons[route] == "" {

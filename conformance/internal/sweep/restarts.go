@@ -11,9 +11,9 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -40,7 +40,7 @@ func (s *Sweep) obstacleToItem(item testcase.StoredItem) string {
 	if item.Area.InDatabase {
 		reason = cmp.Or(reason, s.options.NoDatabase)
 	}
-	if item.Area.Name == description.AuthArea {
+	if item.Area.Name == operations.AuthArea {
 		reason = cmp.Or(reason, s.options.NoLogin)
 	}
 	for _, step := range item.Case.Requests() {
@@ -66,7 +66,7 @@ func (s *Sweep) restartCheck(item testcase.StoredItem) engine.Check {
 }
 
 func (s *Sweep) manyConfigsCheck() engine.Check {
-	config := description.Load().Operations["publish"].Area
+	config := operations.Load().Operations["publish"].Area
 	requests := &testcase.Case{Given: s.line.Parse([]string{"publish", "get-config"})}
 	check := s.restartCheck(testcase.StoredItem{Check: testcase.ManyConfigsCheck, Area: config, Case: requests})
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -25,7 +25,7 @@ func (s *Sweep) rightsCases(check string) []*testcase.Case {
 
 // rightsChecks returns the checks for users with narrow rights, apart from the check that needs a further server.
 func (s *Sweep) rightsChecks() []engine.Check {
-	scenario := scenarioOf(description.AuthArea, testcase.NoRisk)
+	scenario := scenarioOf(operations.AuthArea, testcase.NoRisk)
 	all := []engine.Check{
 		s.comparingCheck(scenario, testcase.EnoughRightsCheck, "answer a user whose rights are just enough as in the baseline"),
 		s.comparingCheck(scenario, testcase.MissingRightCheck, "answer a user who lacks one right as in the baseline"),

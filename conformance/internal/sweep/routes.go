@@ -11,10 +11,10 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/gate/routes"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/routes"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -37,8 +37,8 @@ type routesResult struct {
 }
 
 // describedRoutes returns all routes with a description.
-func (s *Sweep) describedRoutes() []*description.Route {
-	return slices.Concat(description.Load().Routes, s.unrecordedRoutes())
+func (s *Sweep) describedRoutes() []*operations.Route {
+	return slices.Concat(operations.Load().Routes, s.unrecordedRoutes())
 }
 
 // readRoutes returns nil for a server without jars.

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
-	"github.com/nacos-tck/nacos-tck/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
+	"github.com/nacos-tck/nacos-tck/operations"
 )
 
 // delayedConn sends a request after the time that a function returns for its text.
@@ -76,7 +76,7 @@ func TestReadsGetANewStateAfterTheServerHasClosedItsIdleConnection(t *testing.T)
 
 		s := fullSweep("2.5")
 		s.intercept = func(next send.Transport) send.Transport {
-			return func(r description.Request) send.Response {
+			return func(r operations.Request) send.Response {
 				if !r.Route.IsWrite() {
 					time.Sleep(2 * time.Second)
 				}

@@ -10,9 +10,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
+	"github.com/nacos-tck/nacos-tck/operations"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -31,7 +31,7 @@ func (s *loggingServer) errors() []fixtures.SQLError {
 }
 
 func (s *loggingServer) intercept(next send.Transport) send.Transport {
-	return func(r description.Request) send.Response {
+	return func(r operations.Request) send.Response {
 		if r.Route.Name == s.failing || r.Route.Name == s.silent {
 			s.mu.Lock()
 			s.logged = append(s.logged, fixtures.SQLError{Line: len(s.logged), Text: r.Route.Name, IsOfRequest: true})

@@ -13,10 +13,10 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -81,7 +81,7 @@ func (s *Sweep) settingChecks() (all []engine.Check) {
 	}
 
 	all = append(all, s.checkOn(servers[0], testcase.ListsCheck, "list the same entries as in the baseline"))
-	for _, a := range description.Load().Areas {
+	for _, a := range operations.Load().Areas {
 		all = append(all, s.checkOn(servers[0], testcase.RoutesCheck(a), "answer ordinary requests as in the baseline, also with other settings"))
 	}
 
@@ -93,7 +93,7 @@ func (s *Sweep) settingChecks() (all []engine.Check) {
 		s.checkOn(servers[0], testcase.StateWhenDownCheck, "report the same state as in the baseline while its status is DOWN"),
 		s.checkOn(servers[1], testcase.StateWithLimitsCheck, "report the same state as in the baseline, also with other limits"))
 
-	for _, setting := range description.LoadSettings().Settings {
+	for _, setting := range operations.LoadSettings().Settings {
 		at := slices.IndexFunc(servers, func(server *testcase.FurtherServer) bool { return server.SendsCasesOf(setting) })
 		check := s.checkOn(servers[at], testcase.SettingCheck(setting.Name), "obey the setting "+setting.Name+" as in the baseline")
 		if !testcase.HasSetting(s.options.Subject.Release, setting) {
@@ -131,7 +131,7 @@ func (s *Sweep) comparingCheck(scenario, id, duty string) engine.Check {
 
 // hadLogin is Options.HasLogin for a recorded run. The plan shows which further server had the login.
 func hadLogin(plan reports.Plan) bool {
-	limits := &testcase.FurtherServer{Name: description.LimitsServer}
+	limits := &testcase.FurtherServer{Name: operations.LimitsServer}
 	return slices.ContainsFunc(plan.Checks, func(c reports.PlannedCheck) bool {
 		return c.ID == testcase.SettingCheck("authentication") && slices.Contains(c.Reads, limits.ScenarioID())
 	})

@@ -15,18 +15,18 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 func TestSettingsStayInsideTheRunAndNameWhatExists(t *testing.T) {
 	g := NewWithT(t)
-	table := description.LoadSettings()
+	table := operations.LoadSettings()
 	reachesOut := regexp.MustCompile(`(?i)[/\\:$]|(port|dir|path|url|ur[il]s?|address|host)=|ldap|webhook|istio|k8s|registry|export|external`)
 	steps := slices.Concat(table.FirstWrites, table.Lists.Data, table.Lists.Reads)
 
@@ -59,7 +59,7 @@ func keepFurther(t *testing.T, line, prefix string, old *baseline.File, change f
 	s.oracle.Baseline = old
 	s.deployment.HasOwnStorage = true
 	s.intercept = func(next send.Transport) send.Transport {
-		return func(r description.Request) send.Response {
+		return func(r operations.Request) send.Response {
 			answer := next(r)
 			if r.Route.Name == "list-skills" { // the server then seems to have the API for skills
 				answer.Status = http.StatusOK
@@ -160,8 +160,8 @@ func TestListsWithoutTheirDataAreUndecided(t *testing.T) {
 
 func TestASecondDefaultNamespaceIsAChange(t *testing.T) {
 	const check = "namespace.sweep.list-namespaces.v2"
-	listing := func(entry string) func(description.Request, send.Transport) send.Response {
-		return func(r description.Request, next send.Transport) send.Response {
+	listing := func(entry string) func(operations.Request, send.Transport) send.Response {
+		return func(r operations.Request, next send.Transport) send.Response {
 			answer := next(r)
 			answer.Body = strings.Replace(answer.Body, `"data":[`, `"data":[`+entry, 1)
 			return answer

@@ -17,13 +17,13 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/aging"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/gate"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/gate/routes"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/routes"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // Area is the area of all checks of the sweep.
@@ -38,7 +38,7 @@ func scenarioOf(area string, risk testcase.Risk) string {
 
 // NeedsLogin reports whether a scenario needs a server with authentication.
 func NeedsLogin(scenario string) bool {
-	return scenario == scenarioOf(description.AuthArea, testcase.NoRisk) || scenario == scenarioOf(description.AuthArea, testcase.SpoilsServer)
+	return scenario == scenarioOf(operations.AuthArea, testcase.NoRisk) || scenario == scenarioOf(operations.AuthArea, testcase.SpoilsServer)
 }
 
 // ReadsLog reports whether a scenario reads what the other cases have left in the log of their server.
@@ -81,7 +81,7 @@ type Options struct {
 	Feature func(name string) fixtures.Support
 
 	// Described has the operations of the user, or is nil.
-	Described *description.Area
+	Described *operations.Area
 	// Answers gets the whole answers of the run. Without it, only the cases with recorded answers are sent.
 	Answers *baseline.File
 	// Baseline has the answers of an earlier run, or is nil. It needs Answers.
@@ -91,7 +91,7 @@ type Options struct {
 	// Round limits some checks to their suspects, and repeats those. It needs Baseline. It is nil in a main run.
 	Round *Round
 	// Widespread has the changes that many routes are known to share: from the main run, or from the accepted changes.
-	Widespread []gate.Replacement
+	Widespread []changes.Replacement
 	// TriesBothOrders is for a run that must see each failure that a race can have by its order.
 	TriesBothOrders bool
 }
@@ -146,7 +146,7 @@ func newSweep(o Options, standard *judge.Standard) *Sweep {
 }
 
 // Widespread returns the changes that many routes have shown so far, with those of the options.
-func (s *Sweep) Widespread() []gate.Replacement { return s.oracle.Widespread() }
+func (s *Sweep) Widespread() []changes.Replacement { return s.oracle.Widespread() }
 
 func (s *Sweep) newRun(target *fixtures.Target) *send.Run {
 	r := send.NewRun(target, s.deployment, s.oracle, s.options.Answers)
@@ -157,8 +157,8 @@ func (s *Sweep) newRun(target *fixtures.Target) *send.Run {
 
 // MayBeSelected reports whether the selectors of a run can match a check of the sweep. A run without selectors has all checks.
 func MayBeSelected(selectors []string) bool {
-	prefixes := []string{Area, description.CustomArea + "." + Area}
-	for _, a := range slices.Concat(description.Load().Areas, description.LoadUnrecorded()) {
+	prefixes := []string{Area, operations.CustomArea + "." + Area}
+	for _, a := range slices.Concat(operations.Load().Areas, operations.LoadUnrecorded()) {
 		prefixes = append(prefixes, a.Name+"."+Area)
 	}
 
@@ -206,8 +206,8 @@ func (s *Sweep) Select(plan reports.Plan) {
 
 // addBlankUsers gives the repetition of harmful cases the users that the main run has created before those cases.
 func (s *Sweep) addBlankUsers() {
-	scenario := scenarioOf(description.AuthArea, testcase.SpoilsServer)
-	for _, r := range description.Find("create-user") {
+	scenario := scenarioOf(operations.AuthArea, testcase.SpoilsServer)
+	for _, r := range operations.Find("create-user") {
 		example := &testcase.Case{Route: r, Risk: testcase.SpoilsServer}
 		hasRun := s.options.Baseline == nil || s.options.Baseline.Verdicts[example.Check()] != ""
 
@@ -232,7 +232,7 @@ func (s *Sweep) timeLimit() time.Duration {
 // Suite returns a scenario for each kind of data, and checks for each route: for its cases, their wording, and its callers.
 func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 	suite := engine.Suite[*fixtures.Target]{Area: Area}
-	areas := description.Load().Areas
+	areas := operations.Load().Areas
 	for _, a := range areas {
 		suite.Scenarios = append(suite.Scenarios, s.scenario(a, testcase.NoRisk))
 	}
@@ -248,7 +248,7 @@ func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 	}
 	suite.Scenarios = append(suite.Scenarios, s.inputsScenario())
 
-	for _, r := range description.Load().Routes {
+	for _, r := range operations.Load().Routes {
 		for _, example := range testcase.ExamplesOf(r) {
 			suite.Checks = append(suite.Checks, s.newCheck(example))
 		}
@@ -266,7 +266,7 @@ func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 	return suite
 }
 
-func (s *Sweep) scenario(a *description.Area, risk testcase.Risk) engine.Scenario[*fixtures.Target] {
+func (s *Sweep) scenario(a *operations.Area, risk testcase.Risk) engine.Scenario[*fixtures.Target] {
 	id := scenarioOf(a.Name, risk)
 	scenario := engine.Scenario[*fixtures.Target]{
 		ID: id, Class: engine.Shared, Need: engine.NeedsCPU, Duration: plannedTime, Waiting: s.timeLimit(),

@@ -9,16 +9,16 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/gate"
+	"github.com/nacos-tck/nacos-tck/operations"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 const registerCheck = "naming.sweep.register.v1-client"
 
 // repeatCase returns the differences in some repetitions of a case, compared with a baseline of that case.
-func repeatCase(t *testing.T, check, id string, times int, serve func(description.Request, send.Transport) send.Response) []reports.Difference {
-	old, _ := keep(t, nil, func(r description.Request, next send.Transport) send.Response { return next(r) }, check)
+func repeatCase(t *testing.T, check, id string, times int, serve func(operations.Request, send.Transport) send.Response) []reports.Difference {
+	old, _ := keep(t, nil, func(r operations.Request, next send.Transport) send.Response { return next(r) }, check)
 	NewWithT(t).Expect(old.Cases).To(HaveKey(id))
 
 	round := Round{Cases: map[string][]string{check: {id}}, Times: times}
@@ -27,7 +27,7 @@ func repeatCase(t *testing.T, check, id string, times int, serve func(descriptio
 }
 
 func TestAHealthCheckChangesNoReadOfAMalformedRegistration(t *testing.T) {
-	lateReads := func(r description.Request, next send.Transport) send.Response {
+	lateReads := func(r operations.Request, next send.Transport) send.Response {
 		if r.Route.Name == "list-instances" {
 			time.Sleep(time.Second)
 		}
@@ -41,7 +41,7 @@ func TestAHealthCheckChangesNoReadOfAMalformedRegistration(t *testing.T) {
 // The old build is not read again, so nothing shows what it would answer after the same time.
 func TestWaitingForALastingChangeFindsNoFurtherChange(t *testing.T) {
 	var began time.Time
-	serve := func(r description.Request, next send.Transport) send.Response {
+	serve := func(r operations.Request, next send.Transport) send.Response {
 		if r.Route.Name == "register" {
 			began = time.Now()
 		}
@@ -60,7 +60,7 @@ func TestWaitingForALastingChangeFindsNoFurtherChange(t *testing.T) {
 
 func TestOneBadMomentMeetsOnlyHalfOfTheRepetitions(t *testing.T) {
 	firstRequest := sync.OnceValue(time.Now)
-	serve := func(r description.Request, next send.Transport) send.Response {
+	serve := func(r operations.Request, next send.Transport) send.Response {
 		answer := next(r)
 		if r.Route.Name == "get-liveness" && time.Since(firstRequest()) < 2*time.Second {
 			answer.Body = "DOWN"
@@ -72,7 +72,7 @@ func TestOneBadMomentMeetsOnlyHalfOfTheRepetitions(t *testing.T) {
 	NewWithT(t).Expect(differences).To(ConsistOf(HaveField("Attempts.Frequency", reports.Frequency{Shown: 4, Of: 8})))
 }
 
-var newProperty = gate.Replacement{Property: "api", From: gate.Absent, To: "{a number}"}
+var newProperty = changes.Replacement{Property: "api", From: changes.Absent, To: "{a number}"}
 
 func addProperty(_ string, _ time.Duration, answer *send.Response) {
 	if members, isObject := strings.CutPrefix(answer.Body, `{"`); isObject {
@@ -99,7 +99,7 @@ func TestAWidespreadChangeLeavesNoOldDataOfASlowServerUndecided(t *testing.T) {
 
 	// Each copy meets the pause, and so gets a doubt.
 	pauseAnd := func(change func(string, time.Duration, *send.Response)) agingServer {
-		server := agingServer{line: "2.5", widespread: []gate.Replacement{newProperty}}
+		server := agingServer{line: "2.5", widespread: []changes.Replacement{newProperty}}
 		server.change = func(route string, age time.Duration, answer *send.Response) {
 			if age > time.Minute {
 				time.Sleep(85*time.Second - age)

@@ -10,21 +10,21 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // Unrecorded areas have a description, but no recorded answers and no code in the reference server. Only a baseline judges them.
 
 // isCustom reports whether a check is for a user's file.
-func isCustom(check string) bool { return strings.HasPrefix(check, description.CustomArea+".") }
+func isCustom(check string) bool { return strings.HasPrefix(check, operations.CustomArea+".") }
 
 // unrecordedRoutes returns the built-in routes and the user's routes, for all releases.
-func (s *Sweep) unrecordedRoutes() (all []*description.Route) {
-	for _, a := range description.LoadUnrecorded() {
+func (s *Sweep) unrecordedRoutes() (all []*operations.Route) {
+	for _, a := range operations.LoadUnrecorded() {
 		all = append(all, a.Routes()...)
 	}
 	if s.options.Described != nil {
@@ -54,7 +54,7 @@ func (s *Sweep) newUnrecordedCases() map[string][]*testcase.Case {
 
 func (s *Sweep) unrecordedScenarios() []engine.Scenario[*fixtures.Target] {
 	// A stored run can have the user's scenario, although the file is no longer known.
-	all := []engine.Scenario[*fixtures.Target]{s.scenario(&description.Area{Name: description.CustomArea}, testcase.NoRisk)}
+	all := []engine.Scenario[*fixtures.Target]{s.scenario(&operations.Area{Name: operations.CustomArea}, testcase.NoRisk)}
 
 	for _, r := range s.unrecordedRoutes() {
 		risk := testcase.ExamplesOf(r)[0].Risk

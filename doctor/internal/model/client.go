@@ -5,7 +5,7 @@ import (
 	"cmp"
 
 	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 

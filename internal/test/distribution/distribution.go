@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/dist"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/process"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/launch"
-	"github.com/nacos-tck/nacos-tck/internal/launch/dist"
-	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )

@@ -3,8 +3,8 @@ package matrix
 import (
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/compare"
 )
 
 // changedData returns what the first state has, and the second one lacks or has with other values, at any node or in the database.

@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/compare"
 )
 
 // namesOfKinds has the words in which a report can name leftovers. Its keys are kinds of a snapshot, and tables. No report can

@@ -7,10 +7,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 

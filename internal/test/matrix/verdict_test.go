@@ -8,11 +8,11 @@ import (
 
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/doctor"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/capture"
 )
 
 func checks(exit int, verdict reports.Verdict, codes ...string) Output {

@@ -9,7 +9,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
+	"github.com/nacos-tck/nacos-tck/upgrade/runbook"
 )
 
 // Block is a block of commands.

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
+	"github.com/nacos-tck/nacos-tck/upgrade/runbook"
 )
 
 // Variables are the values that an operator gives to variables of the shell. They are exported.

@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/mutants"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/refserver/mutants"
 )
 
 // Area is a group of decisions, one struct of behaviour.Behaviour.
@@ -52,9 +52,6 @@ func All() ([]Area, error) {
 		declared := types[field.Type.Name()]
 		area := Area{Name: field.Name, About: declared.about}
 		for decision := range field.Type.Fields() {
-			if strings.HasPrefix(declared.fields[decision.Name], "Deprecated:") {
-				continue
-			}
 			id := field.Name + "." + decision.Name
 			d := Decision{ID: id, Requirements: proven[id], Values: map[behaviour.Line]string{}}
 			d.About, d.Source = splitSource(declared.fields[decision.Name])

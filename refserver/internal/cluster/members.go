@@ -8,8 +8,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/members/javahash"
-	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
+	"github.com/nacos-tck/nacos-tck/internal/javahash"
+	"github.com/nacos-tck/nacos-tck/internal/neterror"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/clock"
 )

@@ -273,10 +273,8 @@ func (l *entries) Propose(e durable.Entry) error {
 	return nil
 }
 
-// TestEachDecisionShows: changing a decision changes what a world with many kinds of targets records, except for decisions
-// that are deprecated.
+// TestEachDecisionShows: changing a decision changes what a world with many kinds of targets records.
 func TestEachDecisionShows(t *testing.T) {
-	deprecated := []string{"Adapts", "ObeysInstancePort"}
 	asIs := trace(t, func(*behaviour.HealthChecks) {})
 	if again := trace(t, func(*behaviour.HealthChecks) {}); again != asIs {
 		t.Fatalf("the same world twice gave\n%s\nand\n%s", asIs, again)
@@ -294,8 +292,8 @@ func TestEachDecisionShows(t *testing.T) {
 				t.Fatalf("no other value is known for %s", field.Name)
 			}
 		})
-		if (changed == asIs) != slices.Contains(deprecated, field.Name) {
-			t.Errorf("%s: expected a difference unless it is deprecated, found a difference: %t", field.Name, changed != asIs)
+		if changed == asIs {
+			t.Errorf("%s: expected a difference, found none", field.Name)
 		}
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/internal/members/javahash"
+	"github.com/nacos-tck/nacos-tck/internal/javahash"
 )
 
 // On release lines where an address can be in several clusters of a service, each write to the ephemeral instances of the service

@@ -15,8 +15,8 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/neterror"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
-	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
 )
 
 // Limits for the answer of an endpoint.

@@ -13,7 +13,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
+	"github.com/nacos-tck/nacos-tck/internal/neterror"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )
 

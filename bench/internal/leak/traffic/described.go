@@ -7,11 +7,11 @@ import (
 	"strconv"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -26,9 +26,9 @@ func (c *Client) Knows(k Kind) bool {
 }
 
 // routeOf returns nil if the release of the server lacks the operation over the transport of the step.
-func (c *Client) routeOf(s describedStep) *description.Route {
+func (c *Client) routeOf(s describedStep) *operations.Route {
 	r := c.line.Steps[s.name]
-	if r == nil || (r.API == description.GRPC) != (s.over == overGRPC) {
+	if r == nil || (r.API == operations.GRPC) != (s.over == overGRPC) {
 		return nil
 	}
 
@@ -40,9 +40,9 @@ func (c *Client) routeOf(s describedStep) *description.Route {
 }
 
 // variablesOf returns the names of an item. Its data is in the default namespace and group, because others leave rows for their quotas.
-func (l *lifeCycle) variablesOf(i item) description.Variables {
+func (l *lifeCycle) variablesOf(i item) operations.Variables {
 	address := i.address()
-	names := description.Variables{
+	names := operations.Variables{
 		"id": i.name(), "space": i.withIndex(0).name(), "group": api.DefaultGroup, "service": i.name(), "dataId": i.name(),
 		"address": address.IP, "port": strconv.Itoa(address.Port), "metadata": i.metadata(), "content": i.content(), "secret": rand.Text(),
 	}
@@ -106,17 +106,17 @@ func (s describedStep) send(ctx context.Context, c *connection, i item) error {
 	})
 }
 
-func (c *Client) inForm(r description.Request) description.Request {
+func (c *Client) inForm(r operations.Request) operations.Request {
 	r.Form = c.target.Ways.Form
 	return r
 }
 
-func (c *connection) exchangeDescribed(ctx context.Context, r description.Request) api.Answer {
+func (c *connection) exchangeDescribed(ctx context.Context, r operations.Request) api.Answer {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 
-	if r.Route.API == description.GRPC {
-		return api.GRPCAnswer(c.grpc.Call(ctx, r.Path, r.Payload(), r.FieldsIn(description.Header)))
+	if r.Route.API == operations.GRPC {
+		return api.GRPCAnswer(c.grpc.Call(ctx, r.Path, r.Payload(), r.FieldsIn(operations.Header)))
 	}
 	return api.HTTPAnswer(c.http.Do(ctx, r.HTTP()))
 }
@@ -128,7 +128,7 @@ func (l *lifeCycle) undoOf(i item) []undo.Change {
 
 	// A subscription ends with its connection, but leaves the service that it has created.
 	if route.Undo == nil {
-		route = description.Find("create-service")[0]
+		route = operations.Find("create-service")[0]
 	}
 	return c.line.Deletions(route, i.variables, c.inForm, true)
 }

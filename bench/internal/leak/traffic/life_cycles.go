@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 )
 
 // This file crosses the described ways to create an item with the ways to change it, and the ways in which it leaves.
@@ -22,20 +22,20 @@ type lifeCycle struct {
 
 // describedStep is a step before the release of a server has given it a route.
 type describedStep struct {
-	*description.Operation
+	*operations.Operation
 	// name can have a variant, as in "register.grpc".
 	name string
 	over transport
-	with description.Variables
+	with operations.Variables
 }
 
 func parseSteps(texts []string) (steps []describedStep) {
 	for _, text := range texts {
 		name, with, _ := strings.Cut(text, " ")
-		routes := description.Find(name)
+		routes := operations.Find(name)
 
 		s := describedStep{Operation: routes[0].Operation, name: name, over: overGRPC, with: testcase.ParseVariables(with)}
-		if slices.ContainsFunc(routes, func(r *description.Route) bool { return r.API != description.GRPC }) {
+		if slices.ContainsFunc(routes, func(r *operations.Route) bool { return r.API != operations.GRPC }) {
 			s.over = overHTTP
 		}
 		steps = append(steps, s)
@@ -62,9 +62,9 @@ func (l *lifeCycle) isPossible() bool {
 		return true
 	}
 
-	heartbeats := description.Load().Operations["register"].Heartbeats
+	heartbeats := operations.Load().Operations["register"].Heartbeats
 	return !slices.ContainsFunc(slices.Concat(l.change, l.deletion), func(s describedStep) bool {
-		isOfClient := s.IsEphemeral || s.Effect == description.Deletes || slices.Contains(heartbeats, s.Name)
+		isOfClient := s.IsEphemeral || s.Effect == operations.Deletes || slices.Contains(heartbeats, s.Name)
 		return isOfClient && s.over != first.over
 	})
 }
@@ -89,7 +89,7 @@ func (l *lifeCycle) isHarmless() bool {
 }
 
 // unchangedLifeCycles returns each creation of a type with each way in which that item can leave.
-func unchangedLifeCycles(t description.ItemType) (all []lifeCycle) {
+func unchangedLifeCycles(t operations.ItemType) (all []lifeCycle) {
 	for _, creation := range slices.Sorted(maps.Keys(t.Creations)) {
 		created := lifeCycle{creation: parseSteps(t.Creations[creation])}
 		add := func(end string, leaves leaving, deletion []string) {
@@ -148,7 +148,7 @@ func ShareItems(kinds []Kind) []Kind {
 	return shared
 }
 
-func rowsOf(t description.ItemType) (rows []row) {
+func rowsOf(t operations.ItemType) (rows []row) {
 	for _, l := range unchangedLifeCycles(t) {
 		rows = append(rows, l.row(t.Name))
 
@@ -167,7 +167,7 @@ func rowsOf(t description.ItemType) (rows []row) {
 
 // describedRows returns a row for each life cycle, with those of naming last.
 func describedRows() (rows []row) {
-	for _, area := range slices.Backward(description.Load().Areas) {
+	for _, area := range slices.Backward(operations.Load().Areas) {
 		for _, t := range area.ItemTypes {
 			rows = append(rows, rowsOf(t)...)
 		}
@@ -187,7 +187,7 @@ func (l lifeCycle) row(item string) row {
 	create, remove := l.actions()
 	return row{
 		item: item, count: few, ways: []way{{over, l.leaving}}, described: &l, create: create, remove: remove,
-		needsDisposable: !l.isHarmless(), needsLogin: area == description.AuthArea,
-		isSerial: area == description.AuthArea || area == description.NamespaceArea,
+		needsDisposable: !l.isHarmless(), needsLogin: area == operations.AuthArea,
+		isSerial: area == operations.AuthArea || area == operations.NamespaceArea,
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/description"
+	"github.com/nacos-tck/nacos-tck/operations"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -21,7 +21,7 @@ type item struct {
 	// first is the number of the first item of this kind and round, and index counts from there. No number is used twice.
 	first, index int
 	// variables fills the requests of a described kind. The answers to its steps add the ids that later steps need.
-	variables description.Variables
+	variables operations.Variables
 }
 
 func (i item) name() string { return fmt.Sprintf("%s-%d", i.client.prefix, i.first+i.index) }

@@ -11,8 +11,8 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 )
 
 func TestBothServersOrNeitherAreLimitedToC1(t *testing.T) {

@@ -24,7 +24,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
-	"github.com/nacos-tck/nacos-tck/internal/launch/kube/agent"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/kube/agent"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

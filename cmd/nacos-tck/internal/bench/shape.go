@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/nacos-tck/nacos-tck/bench/result"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot"
 )
 
 // ShapeOf returns the shape of the fleet in a snapshot, and sentences about what it shows and what is assumed.

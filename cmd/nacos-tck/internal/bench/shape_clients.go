@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/bench/result"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot"
 )
 
 // showsClients reports whether the connections were read. A server of 1.x has only one generation.

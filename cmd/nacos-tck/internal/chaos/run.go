@@ -17,12 +17,13 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/upgrade/watch"
 )
 
 // Flags are the flags that chaos and upgrade have in common.
@@ -101,7 +102,8 @@ func (f *Flags) Options(kind reports.RunKind, command string, scenarios []scenar
 	selection.Seed = cmp.Or(uint64(f.seed), selection.Seed)
 	return chaos.Options{
 		Options: selection, Scenarios: scenarios, Wait: wait, SDK: nacossdk.SDK{}, Disposable: f.Target.Disposable,
-		Header: reports.Header{Kind: kind, Tool: cli.ThisTool(), Mode: "real-time", Command: command, Environment: reports.ThisEnvironment()},
+		Watcher: watch.Watcher{},
+		Header:  reports.Header{Kind: kind, Tool: cli.ThisTool(), Mode: "real-time", Command: command, Environment: reports.ThisEnvironment()},
 	}, cmp.Or(err, f.Target.Complete())
 }
 

@@ -10,8 +10,8 @@ import (
 
 	"golang.org/x/term"
 
+	"github.com/nacos-tck/nacos-tck/internal/neterror"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
 )
 
 // NewOutput returns stdout or stderr for commands. It calls stop when the reader is gone. All text passes a plaintext.Console, so that

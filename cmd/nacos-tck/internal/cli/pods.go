@@ -19,10 +19,10 @@ import (
 
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/kube"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/kube/agent"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
-	"github.com/nacos-tck/nacos-tck/internal/launch/kube"
-	"github.com/nacos-tck/nacos-tck/internal/launch/kube/agent"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 	"github.com/nacos-tck/nacos-tck/reports"

@@ -11,8 +11,8 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
-	"github.com/nacos-tck/nacos-tck/internal/launch/kube"
-	"github.com/nacos-tck/nacos-tck/internal/launch/kube/agent"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/kube"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/kube/agent"
 )
 
 // New returns the command "kube".

@@ -12,18 +12,23 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/upgrade/watch"
 )
 
 // evaluators has the checks for each kind of run.
 var evaluators = map[reports.RunKind]func(*reports.Recording) (*reports.Run, error){
 	reports.ConformanceRun: judgeConformance,
 	reports.ExploreRun:     conformance.JudgeExploration,
-	reports.ChaosRun:       chaos.Judge,
-	reports.UpgradeRun:     chaos.Judge,
+	reports.ChaosRun:       judgeChaos,
+	reports.UpgradeRun:     judgeChaos,
 	reports.ClientRun:      clients.Judge,
 	reports.WatchRun:       clients.JudgeWatch,
+}
+
+func judgeChaos(recording *reports.Recording) (*reports.Run, error) {
+	return chaos.Judge(recording, watch.Watcher{})
 }
 
 // Judge evaluates the recording in a directory or file again, and calls use with the result while the recording is open. An

@@ -13,10 +13,10 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
-	"github.com/nacos-tck/nacos-tck/internal/launch"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot"
 )
 
 // originFile is in the directory of --data once that has a protected copy, so that a later start without --snapshot protects it too.
@@ -25,7 +25,7 @@ const originFile = "origin.yaml"
 // protectedOrigin returns what the copy must remember of a server that asked for a login, and nil for other data. A snapshot that
 // does not show whether its server did counts as protected. A seed that somebody has written is no copy.
 func protectedOrigin(data seed.Seed) *seed.Snapshot {
-	if (snapshot.Snapshot{Seed: data}).WasOpen() {
+	if data.WasOpen() {
 		return nil
 	}
 
@@ -83,7 +83,7 @@ func (o *Options) protectCopy(data *seed.Seed) {
 	a.Hardened = true
 	a.Secret = cmp.Or(a.Secret, secret)
 	a.Identity = cmp.Or(a.Identity, identity)
-	if o.State.Seed != "" && !(snapshot.Snapshot{Seed: *data}).HasAdministrator() {
+	if o.State.Seed != "" && !data.HasAdministrator() {
 		a.Admin = cmp.Or(a.Admin, launch.Administrator+":"+rand.Text())
 
 		// Beside an administrator of another name, the account that a line ships would keep its password.

@@ -12,10 +12,10 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/internal/members"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/cutover"
+	"github.com/nacos-tck/nacos-tck/fixtures/members"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/upgrade/cutover"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 

@@ -12,13 +12,13 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
-	"github.com/nacos-tck/nacos-tck/internal/members"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/fixtures/members"
 	"github.com/nacos-tck/nacos-tck/internal/test/failing"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 

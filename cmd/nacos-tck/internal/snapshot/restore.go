@@ -8,14 +8,14 @@ import (
 	"path/filepath"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/harm"
+	"github.com/nacos-tck/nacos-tck/fixtures/upgradefacts"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot/served"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/served"
 )
 
 // Restore prints what some servers lack of a file, and with apply creates it.
@@ -148,7 +148,7 @@ func (c Command) refuseExposure(cause error) error {
 
 // repairLists makes the nodes show what they store before an update replaces it. It reports whether a node shows other values now.
 func (c Command) repairLists(ctx context.Context, plan *restore.Plan, nodes []*fixtures.Target, apply bool) (hasChanged bool) {
-	if !c.Update || !upgrade.MayHideUpdates(nodes[0].Version) || !plan.MayHideUpdates() {
+	if !c.Update || !upgradefacts.MayHideUpdates(nodes[0].Version) || !plan.MayHideUpdates() {
 		return false
 	}
 	if !apply {
@@ -156,7 +156,7 @@ func (c Command) repairLists(ctx context.Context, plan *restore.Plan, nodes []*f
 			"(the known defect update-hidden-after-restart); --apply repairs that first"})
 		return false
 	}
-	if upgrade.StageOf(ctx, fixtures.HTTPOptionsOf(nodes)) == upgrade.Leaving1x { // the restore refuses such a cluster
+	if upgradefacts.StageOf(ctx, fixtures.HTTPOptionsOf(nodes)) == upgradefacts.Leaving1x { // the restore refuses such a cluster
 		return false
 	}
 

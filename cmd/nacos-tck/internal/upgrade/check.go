@@ -11,15 +11,15 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan/trial"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
+	"github.com/nacos-tck/nacos-tck/upgrade/plan"
+	"github.com/nacos-tck/nacos-tck/upgrade/plan/trial"
+	"github.com/nacos-tck/nacos-tck/upgrade/runbook"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/capture"
 )
 
 type checkFlags struct {

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/deployment"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
+	"github.com/nacos-tck/nacos-tck/upgrade/deployment"
+	"github.com/nacos-tck/nacos-tck/upgrade/plan"
 )
 
 // addCatalogue adds the core requirements that a path changes, and the defects that its stops bring to such a deployment.

@@ -8,9 +8,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/upgrade/plan"
+	"github.com/nacos-tck/nacos-tck/upgrade/runbook"
 )
 
 // writeRunbook writes the runbook of a plan, whose findings become steps as far as that runbook solves them.

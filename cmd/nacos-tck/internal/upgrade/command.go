@@ -14,10 +14,10 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
 	snapshotcmd "github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/capture"
 )
 
 type upgradeFlags struct {
@@ -123,7 +123,7 @@ func (f *upgradeFlags) upgrade(c *cobra.Command, command []string) error {
 		f.SaveMore = run.rehearsal.SaveRunbook
 		run.rehearsal.SayDifferences()
 	} else {
-		if o.SnapshotDir, err = snapshotDir(f.Out); err != nil {
+		if run.watcher.SnapshotDir, err = snapshotDir(f.Out); err != nil {
 			return exit.Usage("%w", err)
 		}
 		f.IsUnrepeatable = true

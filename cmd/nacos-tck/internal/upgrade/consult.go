@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
+	"github.com/nacos-tck/nacos-tck/upgrade/plan"
 )
 
 // consultPlan returns the warning about an upgrade that is known to break the servers, or "". It tries no data, which would take long.

@@ -9,12 +9,12 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/prepare"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/upgrade/prepare"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/restore"
 )
 
 func newPrepare() *cobra.Command {

@@ -9,13 +9,13 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/upgradefacts"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot/served"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/served"
 )
 
 func newRepair() *cobra.Command {
@@ -50,7 +50,7 @@ func repairNodes(c *cobra.Command, f *cli.TargetFlags) error {
 
 	return f.Use(c, target.Options{Use: target.Reading, Unsupported: []string{fixtures.GRPC}}, func(servers *target.Servers) error {
 		nodes := servers.Source.Target().All()
-		if upgrade.StageOf(c.Context(), fixtures.HTTPOptionsOf(nodes)) == upgrade.Leaving1x {
+		if upgradefacts.StageOf(c.Context(), fixtures.HTTPOptionsOf(nodes)) == upgradefacts.Leaving1x {
 			return exit.With(reports.ExitTarget, errors.New("expected a cluster that has left the mode of 1.x: a gRPC client can keep it there"))
 		}
 
@@ -68,7 +68,7 @@ func repairNodes(c *cobra.Command, f *cli.TargetFlags) error {
 
 func repairNode(c *cobra.Command, node *fixtures.Target) error {
 	out := c.OutOrStdout()
-	if !upgrade.MayHideUpdates(node.Version) {
+	if !upgradefacts.MayHideUpdates(node.Version) {
 		fmt.Fprintf(out, "%s: this version does not have the defect.\n", node.HTTP)
 		return nil
 	}

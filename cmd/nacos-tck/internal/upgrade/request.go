@@ -13,12 +13,13 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/release"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/rehearsal"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/upgrade/rehearsal"
+	"github.com/nacos-tck/nacos-tck/upgrade/watch"
 )
 
 // Request has the flags and arguments of the command.
@@ -50,6 +51,7 @@ type Run struct {
 
 	// rehearsal is nil for the servers of the user.
 	rehearsal *rehearsal.Rehearsal
+	watcher   watch.Watcher
 }
 
 // Plan returns the run for the servers of the user, or else a rehearsal. Its errors are those of usage.
@@ -114,7 +116,7 @@ func (r *Run) prepareRehearsal(ctx context.Context, o *chaos.Options, servers *t
 	}
 
 	o.Path = servers.Path
-	o.Unwritten = r.rehearsal.Unwritten()
+	r.watcher.Unwritten = r.rehearsal.Unwritten()
 	r.rehearsal.Describe(&o.Header, r.WritesFiles)
 	return nil
 }
@@ -122,8 +124,9 @@ func (r *Run) prepareRehearsal(ctx context.Context, o *chaos.Options, servers *t
 // Prepare completes the options once the servers are open.
 func (r *Run) Prepare(ctx context.Context, o *chaos.Options, servers *target.Servers) error {
 	o.PersistentWrites = r.PersistentWrites
-	o.Freeze = r.Freeze
-	o.NoRepair = r.NoRepair
+	r.watcher.Freeze = r.Freeze
+	r.watcher.NoRepair = r.NoRepair
+	o.Watcher = &r.watcher
 	if !r.NoConformance && !r.Spec.IsReference() { // reference servers are known to pass
 		o.Conformance = runConformance
 	}
@@ -140,7 +143,7 @@ func (r *Run) Prepare(ctx context.Context, o *chaos.Options, servers *target.Ser
 	o.To = r.To
 	o.ReadOnly = r.ReadOnly
 	o.Disposable = r.Disposable
-	o.Rate = r.Rate
+	r.watcher.Rate = r.Rate
 	o.Header.CommandEnd = r.commandEnd()
 	o.Upgrade = func(ctx context.Context, answers func(int) bool) error {
 		r.Begins()

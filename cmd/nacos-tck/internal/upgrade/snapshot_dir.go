@@ -6,7 +6,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/restore"
 )
 
 // snapshotDir returns a private directory for the data from before a watched upgrade. A user without a cache directory, as in some

@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
 )
 
 // watched is a cluster that a run only reads.

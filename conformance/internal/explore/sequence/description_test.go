@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/internal/description"
+	"github.com/nacos-tck/nacos-tck/operations"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -21,14 +21,14 @@ func TestStepsSendTheirDescribedRoutes(t *testing.T) {
 			step := Step{Do: op.Name, API: v.Name}
 			request, _ := Call{Step: step}.Request()
 			routes := op.routesIn(v)
-			if !slices.ContainsFunc(routes, func(r *description.Route) bool { return goesTo(request, r) }) {
+			if !slices.ContainsFunc(routes, func(r *operations.Route) bool { return goesTo(request, r) }) {
 				t.Errorf("%s: expected one of %v, found %+v", step, routes, request)
 			}
 		}
 	}
 }
 
-func goesTo(request api.Request, r *description.Route) bool {
+func goesTo(request api.Request, r *operations.Route) bool {
 	if request.Payload != nil {
 		return wire.TypeOf(request.Payload) == r.String()
 	}
@@ -56,7 +56,7 @@ func TestEachDescribedOperationIsGeneratedOrExcluded(t *testing.T) {
 	isGenerated := map[string]bool{}
 	for _, op := range Operations() {
 		for _, name := range op.described {
-			routes := description.Find(name)
+			routes := operations.Find(name)
 			if len(routes) == 0 {
 				t.Fatalf("%s: the description has no %s", op.Name, name)
 			}
@@ -69,7 +69,7 @@ func TestEachDescribedOperationIsGeneratedOrExcluded(t *testing.T) {
 		excluded = append(excluded, strings.Fields(names)...)
 	}
 
-	for name, op := range description.Load().Operations {
+	for name, op := range operations.Load().Operations {
 		isUnsuitable := op.Lasts || op.Shows != nil // no request undoes the operation, or its answer differs between any two servers
 		if !isUnsuitable && isGenerated[name] == slices.Contains(excluded, name) {
 			t.Errorf("%s: expected either an operation that sends it or a reason in onlySwept, found both or neither", name)
@@ -78,9 +78,9 @@ func TestEachDescribedOperationIsGeneratedOrExcluded(t *testing.T) {
 }
 
 func TestPoolsHaveTheValuesOfTheDescription(t *testing.T) {
-	described := description.Load().Operations["register"].Area.Parameters["weight"].Values
+	described := operations.Load().Operations["register"].Area.Parameters["weight"].Values
 	for _, value := range slices.Concat(described.Valid, described.Invalid) {
-		if slices.Contains(pools()[weight].all(), value) == (value == description.Absent) {
+		if slices.Contains(pools()[weight].all(), value) == (value == operations.Absent) {
 			t.Errorf("expected each described weight that a request can have, found %q for %q", pools()[weight].all(), value)
 		}
 	}

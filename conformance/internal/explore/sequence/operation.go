@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/nacos-tck/nacos-tck/internal/description"
+	"github.com/nacos-tck/nacos-tck/operations"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -61,8 +61,8 @@ var (
 	overGRPC = []*api.Version{api.GRPC}
 )
 
-// operations reads the description on its first call, so that other commands start without that delay.
-var operations = sync.OnceValue(func() []*Operation {
+// allOperations reads the description on its first call, so that other commands start without that delay.
+var allOperations = sync.OnceValue(func() []*Operation {
 	return slices.Concat(
 		inArea(Naming, instanceWrites, serviceWrites, namingReads),
 		inArea(Configs, configWrites, configReads),
@@ -72,10 +72,10 @@ var operations = sync.OnceValue(func() []*Operation {
 	)
 })
 
-var byName = sync.OnceValue(func() map[string]*Operation { return index(operations()) })
+var byName = sync.OnceValue(func() map[string]*Operation { return index(allOperations()) })
 
 // Operations returns all operations. The caller must not change them.
-func Operations() []*Operation { return operations() }
+func Operations() []*Operation { return allOperations() }
 
 func inArea(area Area, lists ...[]*Operation) []*Operation {
 	all := slices.Concat(lists...)
@@ -91,11 +91,11 @@ func inArea(area Area, lists ...[]*Operation) []*Operation {
 }
 
 // routesIn returns the described routes of the operation in a version of the API.
-func (op *Operation) routesIn(v *api.Version) (routes []*description.Route) {
+func (op *Operation) routesIn(v *api.Version) (routes []*operations.Route) {
 	for _, name := range op.described {
-		routes = append(routes, description.Find(name)...)
+		routes = append(routes, operations.Find(name)...)
 	}
-	return slices.DeleteFunc(routes, func(r *description.Route) bool { return r.API != v.Name })
+	return slices.DeleteFunc(routes, func(r *operations.Route) bool { return r.API != v.Name })
 }
 
 func index(all []*Operation) map[string]*Operation {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/nacos-tck/nacos-tck/internal/description"
+	"github.com/nacos-tck/nacos-tck/operations"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -80,11 +80,11 @@ func option(oneIn int, values ...string) pool {
 
 // described returns an option with the values that the description has for a parameter, and with further values.
 func described(oneIn int, area, parameter string, further ...string) pool {
-	areas := description.Load().Areas
-	p := areas[slices.IndexFunc(areas, func(a *description.Area) bool { return a.Name == area })].Parameters[parameter]
+	areas := operations.Load().Areas
+	p := areas[slices.IndexFunc(areas, func(a *operations.Area) bool { return a.Name == area })].Parameters[parameter]
 
 	valid := slices.DeleteFunc(append([]string{p.OrdinaryValue()}, p.Values.Valid...), func(value string) bool {
-		return value == description.Absent || slices.Contains(further, value)
+		return value == operations.Absent || slices.Contains(further, value)
 	})
 	return option(oneIn, append(valid, further...)...).orInvalid(p.Values.Invalid...)
 }
@@ -117,7 +117,7 @@ var pools = sync.OnceValue(func() map[string]pool {
 		key:        subject("", "", "second"),
 		Connection: option(3, "b").over(overGRPC),
 
-		weight:      described(2, description.NamingArea, "weight", "2", "500", "0.001"),
+		weight:      described(2, operations.NamingArea, "weight", "2", "500", "0.001"),
 		timeout:     option(40, "unhealthy", "unhealthy", "removed", "removed-healthy", "exempt", "no-number").orInvalid("below-interval"),
 		interval:    option(4, "short", "timeout").over(overHTTP),
 		others:      option(3, "unhealthy", "disabled", "clusters", "many"),
@@ -125,18 +125,18 @@ var pools = sync.OnceValue(func() map[string]pool {
 		healthy:     option(4, "false"),
 		enabled:     option(5, "false"),
 		scope:       option(2, "instance"),
-		threshold:   described(2, description.NamingArea, "protectThreshold", "0.5", "0.5", "0.5", "0.5", "-1"),
+		threshold:   described(2, operations.NamingArea, "protectThreshold", "0.5", "0.5", "0.5", "0.5", "-1"),
 		selector:    option(5, "label").orInvalid("unknown"),
 		clusters:    option(2, "DEFAULT", "a", "ab", "a,DEFAULT"),
 		healthyOnly: option(2, "true", "true", "absent").over(overHTTP),
 		page:        option(2, "2").over(overHTTP),
 		content:     option(2, "second", "signs"),
-		format:      described(4, description.ConfigArea, "type"),
+		format:      described(4, operations.ConfigArea, "type"),
 		labels:      option(4, "all"),
 		cas:         option(4, "first", "second"),
 		known:       option(2, "first", "second", "absent"),
 		betaIP:      option(2, "other"),
-		policy:      described(2, description.ConfigArea, "policy"),
+		policy:      described(2, operations.ConfigArea, "policy"),
 		password:    option(2, "second"),
 		spelling:    option(5, "form", "grouped", "capitals", "app", "beat-only").orInvalid("ungrouped").over(overHTTP),
 		Caller:      option(4, Writer, Writer, Reader, Stranger, Nobody, Forger),

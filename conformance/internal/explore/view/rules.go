@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
 )
 
 // empty is the value of a property that is null or an empty text. For clients, both are the same as an absent property.

@@ -11,12 +11,12 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 )
 
 const (
@@ -159,15 +159,15 @@ func (c *oldCopy) takeStep(ctx context.Context, text string, t twin) {
 	}
 }
 
-func (c *oldCopy) command(route *description.Route, with description.Variables) string {
+func (c *oldCopy) command(route *operations.Route, with operations.Variables) string {
 	line, _ := c.attempt.ScriptLine(route.Request(c.attempt.Variables.And(with)))
 	return line
 }
 
 // send returns the answer, and when the request has got its turn.
-func (c *oldCopy) send(ctx context.Context, route *description.Route, with description.Variables) (_ send.Response, sent time.Time) {
+func (c *oldCopy) send(ctx context.Context, route *operations.Route, with operations.Variables) (_ send.Response, sent time.Time) {
 	a := c.attempt
-	if route.API == description.GRPC {
+	if route.API == operations.GRPC {
 		if err := c.clients.connect(with["connection"], route.Area.Name); err != nil {
 			return send.Failed(err), time.Now()
 		}

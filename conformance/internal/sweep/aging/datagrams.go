@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/conformance/client"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
 )
 
 // longestSilence is how long before the end of its stage the last answer to a watched read may be.

@@ -11,10 +11,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
 	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 )
 
 //go:embed items.yaml
@@ -82,7 +82,7 @@ var Items = sync.OnceValue(func() []*Item {
 
 	all := slices.Concat(file.Running, file.Restarted)
 	for _, item := range all {
-		item.Area = cmp.Or(item.Area, description.NamingArea)
+		item.Area = cmp.Or(item.Area, operations.NamingArea)
 		item.scenario = cmp.Or(item.scenario, Scenario)
 	}
 	return all
@@ -137,7 +137,7 @@ type twin struct {
 	name string
 	// side is alikeSide or otherSide.
 	side string
-	with description.Variables
+	with operations.Variables
 }
 
 // The sides say whether a twin is treated like its item.
@@ -150,8 +150,8 @@ const (
 func (item *Item) twins() []twin {
 	all := []twin{{side: alikeSide}}
 	for _, part := range item.Twins {
-		alike := twin{"its twin in another " + part, alikeSide, description.Variables{part: "$-a"}}
-		other := twin{"its differently treated twin in another " + part, otherSide, description.Variables{part: "$-b"}}
+		alike := twin{"its twin in another " + part, alikeSide, operations.Variables{part: "$-a"}}
+		other := twin{"its differently treated twin in another " + part, otherSide, operations.Variables{part: "$-b"}}
 		if part == "cluster" { // since Nacos 2, an address has one instance in a service
 			alike.with["port"] = "12"
 			other.with["port"] = "13"
@@ -160,7 +160,7 @@ func (item *Item) twins() []twin {
 	}
 
 	for i, t := range all {
-		common := description.Variables{
+		common := operations.Variables{
 			"connection": t.side, "endpoint": "{endpoint_" + t.side + "}", "clusters": "{cluster}", "clientId": "{ip}:11#true",
 		}
 		if item.OwnConnections {
@@ -172,7 +172,7 @@ func (item *Item) twins() []twin {
 }
 
 // routeOf returns the route that a step of an item sends, or needs the server to have. It is nil if the line lacks that route.
-func routeOf(l *testcase.Line, name string) *description.Route {
+func routeOf(l *testcase.Line, name string) *operations.Route {
 	switch name {
 	case "beat":
 		return cmp.Or(l.Steps["renew"], l.Steps[name])
@@ -210,9 +210,9 @@ type oldRead struct {
 	// name is unique for the item.
 	name string
 	// route is nil for what a client has observed. observed is then messages or pingState.
-	route    *description.Route
+	route    *operations.Route
 	observed string
-	with     description.Variables
+	with     operations.Variables
 	// every is the number of rounds from one read to the next.
 	every int
 }
@@ -238,7 +238,7 @@ func readsOf(d *testcase.Deployment, item *Item) (all []oldRead) {
 		return all
 	}
 
-	for _, r := range description.Load().Routes {
+	for _, r := range operations.Load().Routes {
 		showsItem := r.Area.Name == item.Area && r.Given != "" && r.Shows == nil
 		dependsOnOthers := r.ShowsOthers || r.Name == "list-subscribers" // see SpoilsLists
 		hasEffect := r.IsWrite() || r.Lasts || r.ChangesServer
@@ -248,7 +248,7 @@ func readsOf(d *testcase.Deployment, item *Item) (all []oldRead) {
 		}
 
 		if c := (&testcase.Case{Route: r}); d.CanGet(c) {
-			with := twins[0].with.And(description.Variables{"connection": "reader"})
+			with := twins[0].with.And(operations.Variables{"connection": "reader"})
 			all = append(all, oldRead{name: r.ID(), route: r, with: with, every: routeRounds})
 		}
 	}

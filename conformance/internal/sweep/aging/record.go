@@ -10,9 +10,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -72,7 +72,7 @@ func Record(ctx context.Context, r *send.Run, planned map[string]bool, rec *engi
 		switch {
 		case g.item.isConnection():
 			connections = append(connections, g)
-		case g.item.Area == description.ConfigArea:
+		case g.item.Area == operations.ConfigArea:
 			configs = append(configs, g)
 		default:
 			data = append(data, g)

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
-	"github.com/nacos-tck/nacos-tck/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/operations"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
@@ -34,7 +34,7 @@ func RecordAfterRestart(ctx context.Context, r *send.Run, planned map[string]boo
 	inLog := oldGroups(ctx, r, rec, planned, RestartedScenario, " after a snapshot")
 	defer closeGroups(r, slices.Concat(inSnapshot, inLog))
 
-	inLog = slices.DeleteFunc(inLog, func(g oldGroup) bool { return g.item.Area != description.NamingArea })
+	inLog = slices.DeleteFunc(inLog, func(g oldGroup) bool { return g.item.Area != operations.NamingArea })
 	groups := slices.Concat(inSnapshot, inLog)
 
 	r.AwaitStorage(ctx)
@@ -67,7 +67,7 @@ func RecordAfterRestart(ctx context.Context, r *send.Run, planned map[string]boo
 	}
 
 	forEachCopy(ctx, groups, func(c *oldCopy) {
-		if c.item.Area == description.NamingArea {
+		if c.item.Area == operations.NamingArea {
 			c.limit("the set-up", restart.began.Sub(began), longestCreation)
 			if !hasSnapshotAnswer {
 				c.noteSlowness("the request for a snapshot got no answer")

@@ -5,11 +5,11 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -54,7 +54,7 @@ func TestTheRulesOfEachClassOfCases(t *testing.T) {
 		return c
 	}
 	varied := func(c *testcase.Case) { c.Input = testcase.Variation }
-	otherName := func(c *testcase.Case) { c.ForRequestAndReads = description.Variables{"service": "other"} }
+	otherName := func(c *testcase.Case) { c.ForRequestAndReads = operations.Variables{"service": "other"} }
 	afterReload := func(c *testcase.Case) { c.Reads = append(c.Reads, testcase.Step{Wait: testcase.Reload}) }
 
 	for name, row := range map[string]struct {

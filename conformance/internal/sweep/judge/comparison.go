@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -181,7 +181,7 @@ func differenceOf(c *testcase.Case, change baseline.Change) reports.Difference {
 
 // routeOf returns the method and the path of an answer, or its payload type.
 func routeOf(c *testcase.Case, a baseline.Answer) string {
-	candidates := slices.Concat(c.Route.Neighbours(), []*description.Route{c.Route}) // the routes of a setting are in no area
+	candidates := slices.Concat(c.Route.Neighbours(), []*operations.Route{c.Route}) // the routes of a setting are in no area
 	for _, r := range candidates {
 		if r.ID() == a.Route {
 			return r.String()

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -140,7 +140,7 @@ func HasEffect(c *testcase.Case, found, written view.Observation) bool {
 	return !awaitsReload || (written.Answer.Outcome == compare.Accepted && wrongEffect(c, found, written) == nil)
 }
 
-func effectOfRefusal(r *description.Route, result compare.Outcome) *Difference {
+func effectOfRefusal(r *operations.Route, result compare.Outcome) *Difference {
 	return wrongData(r, fmt.Sprintf("is %s, but has an effect", result), "later reads show a change").serious()
 }
 
@@ -275,7 +275,7 @@ func isShownByOtherRead(found, nacos view.Observation) bool {
 }
 
 // wrongFacts compares two answers. Properties that only the server has do not count, but further entries of a list do.
-func wrongFacts(r *description.Route, found, nacos view.Answer) *Difference {
+func wrongFacts(r *operations.Route, found, nacos view.Answer) *Difference {
 	// Between null and an object, the loop below would see only a further property.
 	switch {
 	case found.IsNull() && nacos.HasData():
@@ -306,7 +306,7 @@ func isEmptyOnPurpose(path string) bool {
 	return !strings.Contains(path, "[") || compare.PropertyOf(path) == "metadata"
 }
 
-func wrongData(r *description.Route, claim, proof string) *Difference {
+func wrongData(r *operations.Route, claim, proof string) *Difference {
 	cause := reports.Deviation{Kind: reports.WrongContent, Route: r.String(), Text: r.Title() + " " + claim}
 	return &Difference{Claim: claim, Proof: proof, cause: cause}
 }

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 

@@ -5,21 +5,21 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // This file has the facts about writes by which reports group and name changes. No verdict depends on them.
 
 // nameOf returns a route as reports.AnswerChange.Request has it. The first fixed parameter tells the uses of a payload type apart.
-func nameOf(r *description.Route) string {
+func nameOf(r *operations.Route) string {
 	_, fixed, _ := strings.Cut(r.Routes[r.Variant], "?")
 	use, _, _ := strings.Cut(fixed, "&")
-	if r.API != description.GRPC || use == "" || strings.HasSuffix(use, "=true") || r.Title() == r.String() {
+	if r.API != operations.GRPC || use == "" || strings.HasSuffix(use, "=true") || r.Title() == r.String() {
 		return r.String()
 	}
 	return r.String() + " (" + use + ")"

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/gate/lists"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -30,7 +30,7 @@ type AgedStage struct {
 type AgedCase struct {
 	ID string
 	// Route is nil for what a client has observed.
-	Route *description.Route
+	Route *operations.Route
 	// Command repeats the read of the first copy, whose differences are reported.
 	Command string
 	// IsWatched is true for a read that is sent often.

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // Oracle has the answers that a run expects: the answers of its baseline, or else the recorded answers.
@@ -89,7 +89,7 @@ func (o *Oracle) EffectDiffers(c *testcase.Case, observed view.Observation, whol
 	}
 
 	return slices.ContainsFunc(o.Baseline.Changes(old, []baseline.Attempt{whole}), func(change baseline.Change) bool {
-		isOfForm := change.Kind == baseline.NewProperty || change.Kind == baseline.OfWording || change.Path == gate.ContentType
+		isOfForm := change.Kind == baseline.NewProperty || change.Kind == baseline.OfWording || change.Path == changes.ContentType
 		return change.Answer > 0 && !isOfForm && !o.widespread.has(change)
 	})
 }

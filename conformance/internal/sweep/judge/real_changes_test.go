@@ -10,11 +10,11 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
-	repetitions "github.com/nacos-tck/nacos-tck/internal/gate/suspect"
+	repetitions "github.com/nacos-tck/nacos-tck/conformance/engine/suspect"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -240,7 +240,7 @@ func findCase(s *Standard, id string) *testcase.Case {
 
 	described := slices.Concat(slices.AppendSeq(slices.Collect(maps.Values(s.ByCheck)), maps.Values(s.Unjudged()))...)
 	described = slices.DeleteFunc(described, hasOtherRoute)
-	for _, area := range description.LoadUnrecorded() {
+	for _, area := range operations.LoadUnrecorded() {
 		for _, r := range area.Routes() {
 			if r.ID() == routeID {
 				described = s.Line.UnrecordedCases(r)

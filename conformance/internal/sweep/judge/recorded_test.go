@@ -6,11 +6,11 @@ import (
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 )
 
 // TestRecordingsHaveOnlyCases notices a case that has lost its recording because it has got another name.
@@ -97,7 +97,7 @@ func TestRoutesThatNacosRefusesKeepTheirCallers(t *testing.T) {
 	isUsed := map[string]bool{}
 	for _, r := range RecordedReleases() {
 		s, recorded := standardOf(r.Line), readAnswers(r)
-		for _, route := range description.Load().Routes {
+		for _, route := range operations.Load().Routes {
 			ordinary := recorded[route.ID()+" "+testcase.Ordinary]
 			if len(ordinary) == 0 || ordinary[0].Answer.Outcome == compare.Accepted {
 				continue

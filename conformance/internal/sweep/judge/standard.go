@@ -7,11 +7,11 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 )
 
 // Subject says which recordings hold for a server, and how closely.
@@ -203,7 +203,7 @@ func (s *Standard) add(c *testcase.Case, known Recording) bool {
 
 // withExtraCases returns some cases and the extra cases of all routes, by check.
 func (s *Standard) withExtraCases(cases []*testcase.Case, rules exemptionRules) map[string][]*testcase.Case {
-	for _, r := range description.Load().Routes {
+	for _, r := range operations.Load().Routes {
 		if s.Line.Serves(r) {
 			origin := s.Recorded.originOf(r.ID() + " " + testcase.Ordinary)
 			extra := slices.Concat(s.Line.ExtraCases(s.Line.Cases(r)), testcase.BuiltInCases(r, origin))

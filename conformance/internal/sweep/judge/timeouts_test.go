@@ -3,7 +3,7 @@ package judge
 import (
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
 )
 
 func TestAnErrorIsATimeoutOnlyIfAllItsRequestsAre(t *testing.T) {

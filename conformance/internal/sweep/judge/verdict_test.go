@@ -10,10 +10,10 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -38,7 +38,7 @@ func resultOf(verify func(Gomega, engine.History), events ...logged) reports.Res
 // summaryOf returns the verdict, the code and the reason as one text.
 func summaryOf(r reports.Result) string { return fmt.Sprintf("%s/%s: %s", r.Verdict, r.Code, r.Reason) }
 
-var steps = sync.OnceValue(func() map[string]*description.Route { return testcase.NewLine("2.5").Steps })
+var steps = sync.OnceValue(func() map[string]*operations.Route { return testcase.NewLine("2.5").Steps })
 
 // writeCase returns a case of the check "check" that creates a service and reads it, after some edits.
 func writeCase(edits ...func(*testcase.Case)) *testcase.Case {

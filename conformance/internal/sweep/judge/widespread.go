@@ -4,9 +4,9 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/gate"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // widespread finds the changes that many routes share, while the run is under way.
@@ -16,27 +16,27 @@ import (
 // Such a change is still a suspect of each case that shows it.
 type widespread struct {
 	mu     sync.Mutex
-	routes map[gate.Replacement][]string
+	routes map[changes.Replacement][]string
 	// known has the changes with enough routes, and those that were known before the run.
-	known []gate.Replacement
+	known []changes.Replacement
 }
 
 // note counts the routes of the changes of an attempt. The reads of an effect do not count, because they can be early.
-func (w *widespread) note(changes []baseline.Change) {
+func (w *widespread) note(found []baseline.Change) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 
 	if w.routes == nil {
-		w.routes = map[gate.Replacement][]string{}
+		w.routes = map[changes.Replacement][]string{}
 	}
-	for _, c := range changes {
+	for _, c := range found {
 		r, exists := replacementOf(c)
 		if !exists || c.Answer > 0 || slices.Contains(w.known, r) || slices.Contains(w.routes[r], c.After.Route) {
 			continue
 		}
 
 		w.routes[r] = append(w.routes[r], c.After.Route)
-		if len(w.routes[r]) == gate.ManyRoutes {
+		if len(w.routes[r]) == changes.ManyRoutes {
 			w.known = append(w.known, r)
 		}
 	}
@@ -51,22 +51,22 @@ func (w *widespread) has(c baseline.Change) bool {
 }
 
 // anyContentType takes all values of Content-Type for one change, because each kind of body has its own.
-var anyContentType = gate.Replacement{Property: gate.ContentType}
+var anyContentType = changes.Replacement{Property: changes.ContentType}
 
-func replacementOf(c baseline.Change) (_ gate.Replacement, exists bool) {
-	if c.Path == gate.ContentType {
+func replacementOf(c baseline.Change) (_ changes.Replacement, exists bool) {
+	if c.Path == changes.ContentType {
 		return anyContentType, true
 	}
 	return c.Replacement()
 }
 
 // AssumeWidespread adds changes that are known before the run. A narrow run has too few routes to find them again.
-func (o *Oracle) AssumeWidespread(known []gate.Replacement) {
+func (o *Oracle) AssumeWidespread(known []changes.Replacement) {
 	o.widespread.mu.Lock()
 	defer o.widespread.mu.Unlock()
 
 	for _, r := range known {
-		if r.Property == gate.ContentType {
+		if r.Property == changes.ContentType {
 			r = anyContentType
 		}
 		o.widespread.known = append(o.widespread.known, r)
@@ -74,7 +74,7 @@ func (o *Oracle) AssumeWidespread(known []gate.Replacement) {
 }
 
 // Widespread returns the widespread changes so far, for AssumeWidespread in a later run.
-func (o *Oracle) Widespread() []gate.Replacement {
+func (o *Oracle) Widespread() []changes.Replacement {
 	o.widespread.mu.Lock()
 	defer o.widespread.mu.Unlock()
 	return slices.Clone(o.widespread.known)

@@ -7,12 +7,12 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 func oracleWith(old baseline.Attempt) (*Oracle, *testcase.Case) {
@@ -32,7 +32,7 @@ func TestARunStopsWaitingOnlyForAWidespreadChange(t *testing.T) {
 	common, late := attempt(`{"api":2,"weight":1}`), attempt(`{"api":2,"weight":2}`)
 
 	g := NewWithT(t)
-	for route := range gate.ManyRoutes {
+	for route := range changes.ManyRoutes {
 		g.Expect(oracle.EffectDiffers(c, view.Observation{}, common)).To(BeTrue())
 		for _, path := range []string{"api", "weight"} {
 			oracle.widespread.note([]baseline.Change{{Kind: baseline.OfValue, Path: path, Old: "1", New: "2", After: baseline.Answer{Route: strconv.Itoa(route)}}})
@@ -59,7 +59,7 @@ func TestAWidespreadHeaderIsReportedInAStageThatIsShorterThanItsTolerance(t *tes
 	old := timeline("old")
 	oracle := &Oracle{Baseline: baseline.New()}
 	oracle.Baseline.Add("read", baseline.Case{Attempts: []baseline.Attempt{old[0].End()}, Timelines: old})
-	oracle.AssumeWidespread([]gate.Replacement{{Property: gate.ContentType, From: `"old"`, To: `"new"`}})
+	oracle.AssumeWidespread([]changes.Replacement{{Property: changes.ContentType, From: `"old"`, To: `"new"`}})
 
 	var result reports.BaselineComparison
 	stage := AgedStage{Cases: []AgedCase{{ID: "read", IsWatched: true}}, Copies: []StageResult{{Timelines: timeline("new")}}}

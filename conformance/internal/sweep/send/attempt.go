@@ -10,15 +10,15 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/fixtures/session"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
-	"github.com/nacos-tck/nacos-tck/internal/session"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
@@ -40,7 +40,7 @@ const (
 // Attempt sends one case, or creates a state that several cases share. It has names of its own.
 type Attempt struct {
 	run         *Run
-	Variables   description.Variables
+	Variables   operations.Variables
 	credentials wire.Credentials
 	// tokens are set in the state CallersState.
 	tokens   map[string]wire.Credentials
@@ -80,7 +80,7 @@ type Attempt struct {
 	refused   []*undo.Entry
 	exchanges []exchange
 	// sent has the requests so far, and request is the index of the one that the case is about.
-	sent    []description.Request
+	sent    []operations.Request
 	request int
 	// senders has the caller of each request of a sequence, and waits the long waits after it, by the index in sent.
 	senders map[int]string
@@ -121,20 +121,20 @@ func (r *Run) NewAttempt(pace Pace) *Attempt {
 	return &Attempt{
 		run: r, pace: pace, credentials: r.Target.HTTPOptions().Credentials, Connections: map[string]*session.Conn{},
 		lastErrors: map[string]string{},
-		Variables:  testcase.NewNames(r.space, r.secret).And(description.Variables{"admin": r.Target.User, "blank": newBlankName()}),
+		Variables:  testcase.NewNames(r.space, r.secret).And(operations.Variables{"admin": r.Target.User, "blank": newBlankName()}),
 	}
 }
 
 // Names returns the replacer for the random names of the attempt.
 func (a *Attempt) Names() *strings.Replacer { return testcase.ReplacerOf(a.Variables) }
 
-func (a *Attempt) viewer(r *description.Route) view.Reader {
+func (a *Attempt) viewer(r *operations.Route) view.Reader {
 	return view.Reader{Route: r, Names: a.Names()}
 }
 
 // showsLate reports whether a route writes data that even an idle Nacos serves only after a background task.
-func showsLate(r *description.Route) bool {
-	return r.IsWrite() && (r.Area.Name == description.ConfigArea || r.Area.Name == description.NamingArea)
+func showsLate(r *operations.Route) bool {
+	return r.IsWrite() && (r.Area.Name == operations.ConfigArea || r.Area.Name == operations.NamingArea)
 }
 
 // Wait takes a step that waits: testcase.Pause or testcase.Reload.
@@ -214,7 +214,7 @@ func (a *Attempt) sendPastCache(ctx context.Context, s testcase.Step) Response {
 	deadline := time.Now().Add(reloadTime)
 	for {
 		answer := a.Send(ctx, s.Route, s.With)
-		isEarly := s.Route.Area.Name == description.AuthArea && strings.Contains(answer.Body, "not found")
+		isEarly := s.Route.Area.Name == operations.AuthArea && strings.Contains(answer.Body, "not found")
 		if !isEarly || time.Now().After(deadline) {
 			return answer
 		}

@@ -4,16 +4,16 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/nacos-tck/nacos-tck/conformance/client"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
 // sharedByCallers returns the state with the account of the caller of a case, and its steps.
 func (r *Run) sharedByCallers(c *testcase.Case) (sharedState, []testcase.Step) {
-	area := description.Load().Operations["login"].Area
+	area := operations.Load().Operations["login"].Area
 	state := sharedState{area: area, name: testcase.CallersState, hasOwnSpace: true}
 
 	switch {
@@ -41,7 +41,7 @@ func (a *Attempt) logIn(ctx context.Context, caller *testcase.Caller) {
 		if !who.HasAccount || a.Observed.Blocked != "" {
 			continue
 		}
-		with := description.Variables{"username": "tck-" + who.Name + "-{id}"}
+		with := operations.Variables{"username": "tck-" + who.Name + "-{id}"}
 		answer := a.Send(ctx, login, with)
 		token := answer.Grant().AccessToken
 		if token == "" {
@@ -61,7 +61,7 @@ func (r *Run) protectedAPIs(ctx context.Context, ordinary []*testcase.Case) map[
 	for _, c := range ordinary {
 		probe := c.Route
 		isRead := !probe.IsWrite() && probe.Access != testcase.Anybody && probe.Shows == nil
-		hasPort := probe.API != description.Console || r.Target.Console != ""
+		hasPort := probe.API != operations.Console || r.Target.Console != ""
 		if isRead && hasPort && !protected[probe.AuthSwitch()] && r.Deployment.CanGet(c) {
 			protected[probe.AuthSwitch()] = a.Send(ctx, probe, nil).IsRefused()
 		}

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -25,7 +25,7 @@ const undoTime = 2 * time.Second
 const storedConfig api.Item = "stored-config"
 
 // recordUndo writes the deletions of all that a request may create to the journal, and returns the new entries.
-func (a *Attempt) recordUndo(r *description.Route, v, broken description.Variables) (added []*undo.Entry) {
+func (a *Attempt) recordUndo(r *operations.Route, v, broken operations.Variables) (added []*undo.Entry) {
 	if a.Cleanup == testcase.NoUndo {
 		return nil
 	}
@@ -52,7 +52,7 @@ func (a *Attempt) recordUndo(r *description.Route, v, broken description.Variabl
 }
 
 // deletions returns the changes that undo a request with the variables.
-func (a *Attempt) deletions(r *description.Route, v description.Variables) []undo.Change {
+func (a *Attempt) deletions(r *operations.Route, v operations.Variables) []undo.Change {
 	changes := a.run.Line.Deletions(r, v, a.run.InForm, a.run.Deployment.MayLeaveData) // blank names can hide an instance from its undo
 	if a.schedule == testcase.Alone {
 		for i := range changes {
@@ -63,7 +63,7 @@ func (a *Attempt) deletions(r *description.Route, v description.Variables) []und
 }
 
 // deletionsOfOtherNames returns the changes for the further names under which a server may store the data of a request.
-func (a *Attempt) deletionsOfOtherNames(r *description.Route, v, broken description.Variables) (changes []undo.Change) {
+func (a *Attempt) deletionsOfOtherNames(r *operations.Route, v, broken operations.Variables) (changes []undo.Change) {
 	sent := v.And(broken)
 	if _, isBroken := broken["ephemeral"]; isBroken { // v1 takes an invalid value for false, and the deletion over v3 refuses it
 		sent["ephemeral"] = "false"
@@ -75,14 +75,14 @@ func (a *Attempt) deletionsOfOtherNames(r *description.Route, v, broken descript
 		namespace := r.Area.Expand("{namespace}", sent)
 		isBlank := namespace != "" && strings.TrimSpace(namespace) == ""
 		if isBlank || namespace == api.DefaultNamespace {
-			changes = a.deletions(r, sent.And(description.Variables{"namespace": description.Absent}))
+			changes = a.deletions(r, sent.And(operations.Variables{"namespace": operations.Absent}))
 		}
 	}
 
 	if len(broken) > 0 {
 		for _, change := range a.deletions(r, sent) {
 			change.MayBeInvalid = true
-			if r.Area.Name != description.NamingArea {
+			if r.Area.Name != operations.NamingArea {
 				change.Reads = nil // every answer mentions a blank name
 			}
 			changes = append(changes, change)
@@ -92,7 +92,7 @@ func (a *Attempt) deletionsOfOtherNames(r *description.Route, v, broken descript
 }
 
 // noteAnswer tells the entries of a request what has become of it.
-func (a *Attempt) noteAnswer(r *description.Route, entries []*undo.Entry, answer api.Answer) {
+func (a *Attempt) noteAnswer(r *operations.Route, entries []*undo.Entry, answer api.Answer) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if answer.IsRefused() || answer.LacksRoute() {
@@ -112,7 +112,7 @@ func (a *Attempt) noteAnswer(r *description.Route, entries []*undo.Entry, answer
 
 // recordBlankUser records the deletion of a user whose name is blank. Only the acknowledged creation shows that the run owns that name.
 // The user stays until the end of the run, because all attempts share the name.
-func (a *Attempt) recordBlankUser(r *description.Route, sent description.Variables, answer api.Answer) {
+func (a *Attempt) recordBlankUser(r *operations.Route, sent operations.Variables, answer api.Answer) {
 	if r.Name != "create-user" || view.OutcomeOf(r, answer) != compare.Accepted || strings.TrimSpace(r.Area.Expand("{username}", sent)) != "" {
 		return
 	}

@@ -5,16 +5,16 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/session"
+	"github.com/nacos-tck/nacos-tck/fixtures/session"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // noteError notes the error in the answer to a step, if it has one. The connection is nil over HTTP.
-func (a *Attempt) noteError(r *description.Route, conn *session.Conn, answer api.Answer, took time.Duration) {
+func (a *Attempt) noteError(r *operations.Route, conn *session.Conn, answer api.Answer, took time.Duration) {
 	kind := baseline.ServerError(answer)
 	if answer.IsMissing() && !IsClosed(conn) { // a busy Nacos closes idle connections
 		kind = baseline.NoAnswer
@@ -56,7 +56,7 @@ func (a *Attempt) noteRequest(r judge.FailedRequest) {
 }
 
 // createsExpiringData reports whether a request takes a lock, or registers an ephemeral instance.
-func createsExpiringData(r description.Request) bool {
+func createsExpiringData(r operations.Request) bool {
 	switch r.Route.Name {
 	case "register", "register-batch", "beat":
 		return r.FieldsIn("")["ephemeral"] != "false"

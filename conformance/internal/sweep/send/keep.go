@@ -9,15 +9,15 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 )
 
 // WholeReader returns the reader for the whole answer to a request.
-func (a *Attempt) WholeReader(r *description.Route, with description.Variables) baseline.Reader {
+func (a *Attempt) WholeReader(r *operations.Route, with operations.Variables) baseline.Reader {
 	if !a.run.keepsAnswers() {
 		return baseline.Reader{}
 	}
@@ -26,13 +26,13 @@ func (a *Attempt) WholeReader(r *description.Route, with description.Variables) 
 	return baseline.Reader{
 		Route: r.ID(), Names: a.Names(), User: a.run.Target.User, IsWrite: r.IsWrite(), IsAboutServer: r.Shows != nil,
 		ShowsOthers: r.ShowsOthers || isOutsideOwnNamespace(r, a.Variables.And(with)), HasOtherSettings: a.run.hasOtherSettings,
-		HasTagFilter: tags != "" && tags != description.Absent, IsUnrecorded: r.Area.IsUnrecorded,
+		HasTagFilter: tags != "" && tags != operations.Absent, IsUnrecorded: r.Area.IsUnrecorded,
 	}
 }
 
 // isOutsideOwnNamespace reports whether a request is for the default namespace or for all, which have the data of others.
-func isOutsideOwnNamespace(r *description.Route, v description.Variables) bool {
-	if r.Area.Name == description.CustomArea { // the keys of a user's parameters can mean anything
+func isOutsideOwnNamespace(r *operations.Route, v operations.Variables) bool {
+	if r.Area.Name == operations.CustomArea { // the keys of a user's parameters can mean anything
 		return false
 	}
 
@@ -137,7 +137,7 @@ func (col *Collector) sendSuspects(ctx context.Context, cases []*testcase.Case) 
 	times := col.run.Oracle.Round.Times
 
 	// Each round creates its own configurations. On a server that outlasts the run, those leave rows, so all attempts share one round.
-	leavesRows := func(c *testcase.Case) bool { return c.Route.Area.Name == description.ConfigArea }
+	leavesRows := func(c *testcase.Case) bool { return c.Route.Area.Name == operations.ConfigArea }
 	if !col.run.Deployment.MayLeaveData && slices.ContainsFunc(suspects, leavesRows) {
 		suspects = slices.Repeat(suspects, times)
 		times = 1
@@ -192,7 +192,7 @@ func (col *Collector) furtherRounds(cases []*testcase.Case) [][]*testcase.Case {
 
 // isCostly reports whether each attempt leaves rows on a server that outlasts the run. One attempt that fits the recording is then enough.
 func (col *Collector) isCostly(c *testcase.Case) bool {
-	return !col.run.Deployment.MayLeaveData && c.Route.IsWrite() && c.Route.Area.Name == description.ConfigArea
+	return !col.run.Deployment.MayLeaveData && c.Route.IsWrite() && c.Route.Area.Name == operations.ConfigArea
 }
 
 var missingRole = regexp.MustCompile(`role .* not found`)

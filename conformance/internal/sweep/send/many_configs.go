@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 )
 
 // numberedConfig is one of the many configurations. The content is empty if the server has refused a write of it.
@@ -33,7 +33,7 @@ func (r *Run) storeMany(ctx context.Context) []*numberedConfig {
 	publish := func(configs []*numberedConfig, content string) {
 		forEach(configs, func(c *numberedConfig) {
 			c.content = ""
-			answer := c.attempt.Send(ctx, r.Line.Steps["publish"], description.Variables{"content": content, "tags": description.Absent})
+			answer := c.attempt.Send(ctx, r.Line.Steps["publish"], operations.Variables{"content": content, "tags": operations.Absent})
 			if view.OutcomeOf(r.Line.Steps["publish"], answer.Answer) == compare.Accepted {
 				c.content = content
 			}

@@ -8,12 +8,12 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 )
 
 // read sends a case that changes nothing.
@@ -32,7 +32,7 @@ func (a *Attempt) sendCase(ctx context.Context, c *testcase.Case) Response {
 		administrator := a.credentials
 		defer func() { a.credentials = administrator }()
 		a.credentials = a.tokens[c.Caller.Name]
-		with = with.And(description.Variables{"connection": "caller"})
+		with = with.And(operations.Variables{"connection": "caller"})
 	}
 
 	a.request = len(a.sent)
@@ -65,7 +65,7 @@ func (a *Attempt) readAllPages(ctx context.Context, c *testcase.Case) {
 
 	var pages []baseline.Answer
 	for number := 1; number <= mostPages; number++ {
-		answer := a.Send(ctx, c.Route, description.Variables{"pageNo": strconv.Itoa(number), "pageSize": strconv.Itoa(pageSize)})
+		answer := a.Send(ctx, c.Route, operations.Variables{"pageNo": strconv.Itoa(number), "pageSize": strconv.Itoa(pageSize)})
 		page, _ := a.ReadWhole(reader, answer)
 		pages = append(pages, page)
 
@@ -138,9 +138,9 @@ func (a *Attempt) write(ctx context.Context, c *testcase.Case) {
 // expiryOfData returns until when the server certainly keeps the data of a write, or zero if that data lasts.
 func expiryOfData(c *testcase.Case, written time.Time) time.Time {
 	switch {
-	case c.Sends(func(r *description.Route) bool { return r.Name == "lock" }):
+	case c.Sends(func(r *operations.Route) bool { return r.Name == "lock" }):
 		return written.Add(lockLife)
-	case c.Route.Area.Name == description.NamingArea && c.State != "persistent":
+	case c.Route.Area.Name == operations.NamingArea && c.State != "persistent":
 		return written.Add(instanceLife)
 	}
 	return time.Time{}

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 )
 
 // raceChances is how many attempts one repetition of a race can have.

@@ -6,11 +6,11 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -153,6 +153,6 @@ func (a *Attempt) writeRequests(rec *engine.Recorder) {
 
 // lacksAdministrator reports whether the server forbids the user of the run to look for an account.
 func (r *Run) lacksAdministrator(ctx context.Context) bool {
-	search := r.Line.Steps["search-users"].Request(description.Variables{"id": r.space})
+	search := r.Line.Steps["search-users"].Request(operations.Variables{"id": r.space})
 	return api.HTTPAnswer(r.Target.HTTPOptions().Send(ctx, search.HTTP(), client.RequestTimeout)).IsForbidden()
 }

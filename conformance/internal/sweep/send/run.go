@@ -13,13 +13,13 @@ import (
 	"sync"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -175,7 +175,7 @@ func (r *Run) repeatDiffering(ctx context.Context, differing []*testcase.Case, r
 
 // sharedState names a state that several cases use.
 type sharedState struct {
-	area *description.Area
+	area *operations.Area
 	name string
 	// namespace describes the namespace of its data, if that is not the ordinary one.
 	namespace string
@@ -257,7 +257,7 @@ func (a *Attempt) createShared(ctx context.Context, state sharedState, steps []t
 
 	began := time.Now()
 	// Not every server keeps instances for as long as their metadata asks, and no recording would show that they have expired.
-	if a.run.keepsAnswers() && state.area.Name == description.NamingArea && len(steps) > 0 {
+	if a.run.keepsAnswers() && state.area.Name == operations.NamingArea && len(steps) > 0 {
 		a.expiresAt = began.Add(instanceLife)
 	}
 

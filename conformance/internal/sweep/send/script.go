@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 )
 
 // commands returns a line of a shell script for each request of the attempt.
@@ -42,10 +42,10 @@ func (a *Attempt) commands(c *testcase.Case) (all []string) {
 }
 
 // ScriptLine returns a request without secrets. A request that curl cannot send is a comment.
-func (a *Attempt) ScriptLine(request description.Request) (line string, isComment bool) {
+func (a *Attempt) ScriptLine(request operations.Request) (line string, isComment bool) {
 	const longest = 20_000
 	command := request.Command()
-	if request.Route.API == description.GRPC || len(command) > longest {
+	if request.Route.API == operations.GRPC || len(command) > longest {
 		return "# " + a.printable(command), true
 	}
 	return strings.NewReplacer(a.run.secret, "***", strings.ToUpper(a.run.secret), "***").Replace(command), false
@@ -68,7 +68,7 @@ func (a *Attempt) pauseAfter(i int) string {
 	switch next := a.sent[i+1].Route; {
 	case next.Name == r.Name && i+1 != a.request:
 		return ""
-	case r.Area.Name == description.AuthArea:
+	case r.Area.Name == operations.AuthArea:
 		return fmt.Sprintf("; sleep %d", reloadTime/time.Second)
 	}
 	return "; sleep 1"
@@ -85,7 +85,7 @@ func tokenInScript(who *testcase.Caller) string {
 }
 
 // keepingAnswer makes a step of the set-up store the token or the id that later requests need.
-func keepingAnswer(r *description.Route, command string) string {
+func keepingAnswer(r *operations.Route, command string) string {
 	for _, who := range append([]testcase.Caller{testcase.Grantee}, testcase.Callers...) {
 		if r.Name == "login" && strings.Contains(command, "tck-"+who.Name+"-") {
 			return assignment(who.Name, "TOKEN=; "+command, "accessToken")
@@ -123,7 +123,7 @@ var rowVariables = []string{"configId", "historyId"}
 var rowID = regexp.MustCompile(`^\w+$`)
 
 // usingYields replaces the ids of rows by the variables that keepingAnswer has set. The ids are in a query or in JSON, within single quotes.
-func (a *Attempt) usingYields(r *description.Route, command string) string {
+func (a *Attempt) usingYields(r *operations.Route, command string) string {
 	for _, variable := range rowVariables {
 		for _, key := range r.Parameters {
 			p := r.Area.Parameters[key]

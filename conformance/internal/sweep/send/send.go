@@ -8,12 +8,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/conformance/client"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
+	"github.com/nacos-tck/nacos-tck/fixtures/session"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
-	"github.com/nacos-tck/nacos-tck/internal/session"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -43,12 +43,12 @@ type Response struct {
 func Failed(err error) Response { return Response{Answer: api.Answer{Err: err.Error()}} }
 
 // Send sends a request with the variables of the attempt and some further variables.
-func (a *Attempt) Send(ctx context.Context, r *description.Route, with description.Variables) Response {
+func (a *Attempt) Send(ctx context.Context, r *operations.Route, with operations.Variables) Response {
 	return a.sendBroken(ctx, r, with, nil)
 }
 
 // sendBroken is send with further variables that make the request malformed.
-func (a *Attempt) sendBroken(ctx context.Context, r *description.Route, with, broken description.Variables) Response {
+func (a *Attempt) sendBroken(ctx context.Context, r *operations.Route, with, broken operations.Variables) Response {
 	send := a.Prepare(ctx, r, with, broken)
 	defer a.run.TakeTurn()()
 
@@ -66,7 +66,7 @@ func (a *Attempt) sendBroken(ctx context.Context, r *description.Route, with, br
 }
 
 // Prepare opens the connection for a request and records how to undo it. It returns the function that sends the request.
-func (a *Attempt) Prepare(ctx context.Context, r *description.Route, with, broken description.Variables) func() Response {
+func (a *Attempt) Prepare(ctx context.Context, r *operations.Route, with, broken operations.Variables) func() Response {
 	v := a.Variables.And(with)
 	sent := v.And(broken)
 	request := a.run.InForm(r.Request(sent))
@@ -78,7 +78,7 @@ func (a *Attempt) Prepare(ctx context.Context, r *description.Route, with, broke
 	}
 	changes := a.recordUndo(r, v, broken)
 
-	transmit := func(sent description.Request) Response { return a.transmit(ctx, conn, sent) }
+	transmit := func(sent operations.Request) Response { return a.transmit(ctx, conn, sent) }
 	if a.run.Intercept != nil {
 		transmit = a.run.Intercept(transmit)
 	}
@@ -101,13 +101,13 @@ func (a *Attempt) Prepare(ctx context.Context, r *description.Route, with, broke
 }
 
 // connect returns the gRPC connection with a name and the labels of a request, and nil for a route of HTTP.
-func (a *Attempt) connect(ctx context.Context, r description.Request, name string) (*session.Conn, error) {
-	if ctx.Err() != nil || r.Route.API != description.GRPC {
+func (a *Attempt) connect(ctx context.Context, r operations.Request, name string) (*session.Conn, error) {
+	if ctx.Err() != nil || r.Route.API != operations.GRPC {
 		return nil, ctx.Err()
 	}
 
 	key := name
-	if labels := r.FieldsIn(description.Label); len(labels) > 0 {
+	if labels := r.FieldsIn(operations.Label); len(labels) > 0 {
 		key += fmt.Sprint(labels)
 	}
 	if conn := a.Connections[key]; conn != nil {
@@ -141,18 +141,18 @@ func (a *Attempt) connect(ctx context.Context, r description.Request, name strin
 }
 
 // SetupFor returns the set-up of a connection with the labels of a request.
-func SetupFor(r description.Request, origin testcase.Origin) wire.ConnectionSetupRequest {
+func SetupFor(r operations.Request, origin testcase.Origin) wire.ConnectionSetupRequest {
 	setup := session.Setup("nacos-tck", r.Route.Area.Name)
 
 	// The recorded cases keep the usual labels. In extra cases, a label that is an input is absent unless the case sets it.
 	for _, key := range r.Route.Parameters {
-		label, isLabel := strings.CutPrefix(r.Route.NameOf(key), description.Label)
+		label, isLabel := strings.CutPrefix(r.Route.NameOf(key), operations.Label)
 		if isLabel && origin == testcase.Extra {
 			delete(setup.Labels, label)
 		}
 	}
 
-	for label, value := range r.FieldsIn(description.Label) {
+	for label, value := range r.FieldsIn(operations.Label) {
 		setup.Labels[label] = wire.Text(value)
 	}
 	return setup
@@ -168,7 +168,7 @@ func EchoKeys(keys []wire.MetricsKey) map[string]any {
 }
 
 // transmit sends a request. One that has begun outlasts the run by a moment, so that its undo does not overtake it.
-func (a *Attempt) transmit(ctx context.Context, conn *session.Conn, r description.Request) Response {
+func (a *Attempt) transmit(ctx context.Context, conn *session.Conn, r operations.Request) Response {
 	if ctx.Err() != nil {
 		return Failed(ctx.Err())
 	}
@@ -198,7 +198,7 @@ func (a *Attempt) transmit(ctx context.Context, conn *session.Conn, r descriptio
 
 // startControl sends an ordinary read each second while a request is slow. The returned function ends that, and reports whether there
 // were enough such reads, and all have got quick answers.
-func (a *Attempt) startControl(ctx context.Context, r *description.Route) (end func() bool) {
+func (a *Attempt) startControl(ctx context.Context, r *operations.Route) (end func() bool) {
 	control := a.run.Line.Steps["list-instances"]
 	if r.Area.InDatabase {
 		control = a.run.Line.Steps["get-config"]
@@ -207,7 +207,7 @@ func (a *Attempt) startControl(ctx context.Context, r *description.Route) (end f
 	ctx, cancel := context.WithCancel(ctx)
 	allWereQuick := make(chan bool, 1)
 	timer := time.AfterFunc(SlowAnswer, func() {
-		request := control.Request(description.Variables{"id": newID(), "space": a.run.space}).HTTP()
+		request := control.Request(operations.Variables{"id": newID(), "space": a.run.space}).HTTP()
 		isQuick := true
 		reads := 0
 		for isQuick && ctx.Err() == nil {
@@ -225,8 +225,8 @@ func (a *Attempt) startControl(ctx context.Context, r *description.Route) (end f
 	}
 }
 
-func (a *Attempt) call(ctx context.Context, conn *session.Conn, r description.Request) (Response, exchange) {
-	x := conn.Call(ctx, r.Path, r.Payload(), r.FieldsIn(description.Header))
+func (a *Attempt) call(ctx context.Context, conn *session.Conn, r operations.Request) (Response, exchange) {
+	x := conn.Call(ctx, r.Path, r.Payload(), r.FieldsIn(operations.Header))
 	answer := Response{Answer: api.GRPCAnswer(x)}
 
 	x.RequestBody = a.printable(x.RequestBody)
@@ -234,12 +234,12 @@ func (a *Attempt) call(ctx context.Context, conn *session.Conn, r description.Re
 	return answer, exchange{x.Sent, x.Received, x}
 }
 
-func (a *Attempt) sendHTTP(ctx context.Context, r description.Request) (Response, exchange) {
+func (a *Attempt) sendHTTP(ctx context.Context, r operations.Request) (Response, exchange) {
 	credentials := a.credentials
 	if r.Route.Name == "login" {
 		credentials = nil // with a token, Nacos does not look at the password
 	}
-	x := a.run.httpClient(r.Route.API == description.Console, credentials).Do(ctx, r.HTTP())
+	x := a.run.httpClient(r.Route.API == operations.Console, credentials).Do(ctx, r.HTTP())
 	answer := Response{Answer: api.HTTPAnswer(x), header: x.ResponseHeader}
 
 	x.RequestBody = a.printable(x.RequestBody)
@@ -265,4 +265,4 @@ func (a *Attempt) printable(body string) string {
 }
 
 // Transport carries a request to the server.
-type Transport = func(description.Request) Response
+type Transport = func(operations.Request) Response

@@ -6,13 +6,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/conformance/client"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
@@ -98,7 +98,7 @@ func (a *Attempt) sendAsCaller(ctx context.Context, s testcase.Step) Response {
 	name := s.With["caller"]
 	a.credentials = a.tokens[name]
 	a.senders[len(a.sent)] = name
-	s.With = description.Variables{"connection": name}.And(s.With)
+	s.With = operations.Variables{"connection": name}.And(s.With)
 
 	answer := a.Send(ctx, s.Route, s.With)
 	if s.Route.Name == "login" {

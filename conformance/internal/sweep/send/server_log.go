@@ -6,10 +6,10 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
 )
 
 // RecordLogOfRequests runs alone, because other cases have values that a database must refuse.
@@ -17,7 +17,7 @@ func (r *Run) RecordLogOfRequests(ctx context.Context, ordinary []*testcase.Case
 	defer r.CloseClients()
 	cases := slices.DeleteFunc(slices.Clone(ordinary), func(c *testcase.Case) bool {
 		area := c.Route.Area
-		return !area.InDatabase || area.Name == description.AuthArea || !r.Deployment.CanGet(c)
+		return !area.InDatabase || area.Name == operations.AuthArea || !r.Deployment.CanGet(c)
 	})
 
 	errors, succeeded := r.errorsOfRound(ctx, cases, rec)

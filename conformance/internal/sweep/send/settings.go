@@ -7,15 +7,15 @@ import (
 	"slices"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 )
 
 // RecordSettings sends the cases of a further server. The whole lists come first, because the other cases leave data.
@@ -31,9 +31,9 @@ func (r *Run) RecordSettings(ctx context.Context, server *testcase.FurtherServer
 	withData := r.sendable(planned.WithData)
 	cases := r.sendable(planned.Others)
 
-	writes := description.LoadSettings().FirstWrites
-	if server.Name == description.FeaturesServer {
-		writes = slices.Concat(writes, description.LoadSettings().Lists.Data)
+	writes := operations.LoadSettings().FirstWrites
+	if server.Name == operations.FeaturesServer {
+		writes = slices.Concat(writes, operations.LoadSettings().Lists.Data)
 	}
 
 	spec := SpecOf(server)
@@ -90,7 +90,7 @@ func (r *Run) sendable(cases []*testcase.Case) []*testcase.Case {
 	var beside, alone []*testcase.Case
 	for _, c := range cases {
 		lacksGRPC := c.OpensConnection() && r.Deployment.Feature(fixtures.GRPC) != fixtures.Answered
-		lacksConsole := r.Target.Console == "" && c.Sends(func(r *description.Route) bool { return r.API == description.Console })
+		lacksConsole := r.Target.Console == "" && c.Sends(func(r *operations.Route) bool { return r.API == operations.Console })
 
 		switch {
 		case lacksGRPC || lacksConsole || r.Deployment.ObstacleTo(c) != "":

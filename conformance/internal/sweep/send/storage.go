@@ -5,10 +5,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 )
 
 // AwaitStorage writes a service and a persistent instance, and waits until the server shows both. The returned function reads them again.

@@ -7,17 +7,17 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 )
 
 // withoutAbsentAreas leaves out the cases of the unrecorded areas that the server lacks. A case that the baseline has is always sent, so
 // the loss of an area is a change.
 func (r *Run) withoutAbsentAreas(ctx context.Context, cases []*testcase.Case, rec *engine.Recorder) (kept []*testcase.Case) {
-	refusals := map[*description.Area]string{}
+	refusals := map[*operations.Area]string{}
 	absent := map[string]string{} // by check
 
 	for _, c := range cases {
@@ -44,7 +44,7 @@ func (r *Run) withoutAbsentAreas(ctx context.Context, cases []*testcase.Case, re
 }
 
 // refusalOf returns "" unless the server refuses a read several times.
-func (r *Run) refusalOf(ctx context.Context, probe *description.Route) string {
+func (r *Run) refusalOf(ctx context.Context, probe *operations.Route) string {
 	const times = 3
 	a := r.NewAttempt(BriefWaits)
 	defer a.close(ctx)
@@ -72,7 +72,7 @@ func (col *Collector) writeRefusals(cases []*testcase.Case, rec *engine.Recorder
 
 		route := c.Route.String()
 		refusals[c.Check()] = fmt.Sprintf("the ordinary request does not succeed: %s gets %.200s", answers[0].Answer.Route, answers[0].Answer)
-		if reason := description.Omissions([]string{route})[route]; reason != "" && c.Route.Area.Name != description.CustomArea {
+		if reason := operations.Omissions([]string{route})[route]; reason != "" && c.Route.Area.Name != operations.CustomArea {
 			refusals[c.Check()] = reason
 		}
 	}

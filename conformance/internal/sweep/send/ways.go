@@ -5,12 +5,12 @@ import (
 	"context"
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/internal/description"
-	"github.com/nacos-tck/nacos-tck/internal/description/testcase"
-	"github.com/nacos-tck/nacos-tck/internal/description/view"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/gate/baseline"
-	"github.com/nacos-tck/nacos-tck/internal/gate/compare"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/operations/view"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -22,8 +22,8 @@ var tasks = map[string]api.Task{
 }
 
 // InForm returns a request in the form of the run. The routes of a user's file stay as they are described.
-func (r *Run) InForm(request description.Request) description.Request {
-	if request.Route.Area.Name != description.CustomArea {
+func (r *Run) InForm(request operations.Request) operations.Request {
+	if request.Route.Area.Name != operations.CustomArea {
 		request.Form = r.Target.Ways.Form
 	}
 	return request
@@ -31,9 +31,9 @@ func (r *Run) InForm(request description.Request) description.Request {
 
 // chooseNamespace puts the instances of an attempt into the default namespace, if the server refuses a namespace that nobody has created.
 // The names of their groups and services still keep the attempts apart.
-func (a *Attempt) chooseNamespace(area *description.Area) {
+func (a *Attempt) chooseNamespace(area *operations.Area) {
 	isRefused := a.run.Target.Ways.Problem(api.CreateNamespace, api.Implicit) != ""
-	if !isRefused || area.Name != description.NamingArea || a.Variables["namespace"] != "" {
+	if !isRefused || area.Name != operations.NamingArea || a.Variables["namespace"] != "" {
 		return
 	}
 
@@ -57,7 +57,7 @@ func (a *Attempt) inWorkingWays(steps []testcase.Step) (working []testcase.Step)
 }
 
 // goesWithout reports whether the server lacks the API of a route, and the case of the attempt does not need it. The route may be nil.
-func (a *Attempt) goesWithout(r *description.Route) bool {
+func (a *Attempt) goesWithout(r *operations.Route) bool {
 	d := a.run.Deployment
 	if r == nil || r.Feature() == "" || a.errorsOf == nil || !d.MayAvoidHTTP(a.errorsOf) {
 		return false
@@ -78,7 +78,7 @@ func (a *Attempt) readOverGRPC(ctx context.Context, c *testcase.Case, s testcase
 }
 
 // replacementOf leaves a step alone that names its API, because such a state is about that API.
-func (r *Run) replacementOf(s testcase.Step, v description.Variables) (_ []testcase.Step, isReplaced bool) {
+func (r *Run) replacementOf(s testcase.Step, v operations.Variables) (_ []testcase.Step, isReplaced bool) {
 	if s.Route == nil || s.Route != r.Line.Steps[s.Route.Name] || r.Deployment.IsCluster {
 		return nil, false
 	}
@@ -96,20 +96,20 @@ func (r *Run) replacementOf(s testcase.Step, v description.Variables) (_ []testc
 		return nil, true
 	case other == nil:
 		return nil, false
-	case way == description.GRPC && name == "register":
+	case way == operations.GRPC && name == "register":
 		return registerOverGRPC(other, s)
 	}
 	return []testcase.Step{{Route: other, With: s.With}}, true
 }
 
 // createByRegistration returns the steps that leave an empty service with the settings of a creation.
-func (r *Run) createByRegistration(creation testcase.Step, v description.Variables) []testcase.Step {
+func (r *Run) createByRegistration(creation testcase.Step, v operations.Variables) []testcase.Step {
 	isEphemeral := "false" // v1 has no parameter for the type
 	if creation.Route.API != api.V1.Name {
 		isEphemeral = creation.Route.Area.Expand("{serviceType}", v.And(creation.With))
 	}
 
-	instance := description.Variables{"port": "9", "ephemeral": isEphemeral, "service": creation.With["service"]}
+	instance := operations.Variables{"port": "9", "ephemeral": isEphemeral, "service": creation.With["service"]}
 	if instance["service"] == "" {
 		delete(instance, "service")
 	}
@@ -123,11 +123,11 @@ func (r *Run) createByRegistration(creation testcase.Step, v description.Variabl
 }
 
 // registerOverGRPC gives each instance a connection, because a connection has only one instance in a service.
-func registerOverGRPC(route *description.Route, s testcase.Step) (_ []testcase.Step, isReplaced bool) {
+func registerOverGRPC(route *operations.Route, s testcase.Step) (_ []testcase.Step, isReplaced bool) {
 	if s.With["ephemeral"] == "false" {
 		return nil, false
 	}
-	return []testcase.Step{{Route: route, With: s.With.And(description.Variables{"connection": "port " + s.With["port"]})}}, true
+	return []testcase.Step{{Route: route, With: s.With.And(operations.Variables{"connection": "port " + s.With["port"]})}}, true
 }
 
 // canOmit reports whether a state is of use without a step that has failed. An earlier baseline has no ways, and was made without this.

@@ -15,11 +15,11 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench"
-	"github.com/nacos-tck/nacos-tck/internal/launch"
-	"github.com/nacos-tck/nacos-tck/internal/launch/shell"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/shell"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot"
 )
 
 // commandTime is the time after which a command counts as hanging.

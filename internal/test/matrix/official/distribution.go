@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"regexp"
 
-	"github.com/nacos-tck/nacos-tck/internal/launch/dist"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/dist"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 

@@ -11,9 +11,9 @@ import (
 
 	driver "github.com/go-sql-driver/mysql"
 
-	"github.com/nacos-tck/nacos-tck/internal/launch/dist"
-	"github.com/nacos-tck/nacos-tck/internal/launch/mysql"
-	"github.com/nacos-tck/nacos-tck/internal/launch/process"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/dist"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/mysql"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/process"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix"
 )
 

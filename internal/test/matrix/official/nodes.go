@@ -19,10 +19,10 @@ import (
 	"github.com/magiconair/properties"
 	"golang.org/x/sync/errgroup"
 
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/launch"
-	"github.com/nacos-tck/nacos-tck/internal/launch/dist"
-	"github.com/nacos-tck/nacos-tck/internal/launch/process"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/dist"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/process"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
 )

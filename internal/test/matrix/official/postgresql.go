@@ -13,8 +13,8 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/nacos-tck/nacos-tck/internal/launch/process"
-	"github.com/nacos-tck/nacos-tck/internal/launch/shell"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/process"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/shell"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix"
 )
 

@@ -1,7 +1,7 @@
 package plan
 
 import (
-	"github.com/nacos-tck/nacos-tck/internal/launch/dist"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/dist"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 

@@ -14,15 +14,16 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/doctor"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/fixtures/harm"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/harm"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix"
+	"github.com/nacos-tck/nacos-tck/upgrade/watch"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/restore"
 )
 
 // Execute calls the packages as the commands do. The SDK is left out, because it needs real time.
@@ -100,7 +101,8 @@ func takeSnapshot(ctx context.Context, source fixtures.Source) matrix.Output {
 func (d *deployment) watchUpgrade(ctx context.Context, source fixtures.Source) (o matrix.Output) {
 	o.Report, o.Err = chaos.Run(ctx, chaos.Options{
 		Options: defaultSelection, Scenarios: []scenario.Scenario{scenario.Upgrade(false)}, Cluster: watched(source.Target().All()),
-		Header: reports.Header{Kind: reports.UpgradeRun}, To: d.targets[0].Version, ReadOnly: true, Rate: capture.DefaultRate,
+		Header: reports.Header{Kind: reports.UpgradeRun}, To: d.targets[0].Version, ReadOnly: true, 
+		Watcher: watch.Watcher{Rate: capture.DefaultRate},
 		Upgrade: func(context.Context, func(int) bool) error { return nil },
 	})
 	return o
@@ -159,7 +161,8 @@ func (d *deployment) runChaos(ctx context.Context, servers cluster.Cluster) (o m
 func (d *deployment) writeDuringUpgrade(ctx context.Context, servers cluster.Cluster) (o matrix.Output) {
 	options := chaos.Options{
 		Options: defaultSelection, Scenarios: []scenario.Scenario{scenario.Upgrade(false)}, Cluster: servers,
-		Header: reports.Header{Kind: reports.UpgradeRun}, To: d.targets[0].Version, Rate: capture.DefaultRate,
+		Header: reports.Header{Kind: reports.UpgradeRun}, To: d.targets[0].Version, 
+		Watcher: watch.Watcher{Rate: capture.DefaultRate},
 		Upgrade: func(context.Context, func(int) bool) error { return nil },
 	}
 	if !testing.Short() { // in virtual time, clusters can have the checks too

@@ -17,7 +17,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/nacos-tck/nacos-tck/internal/launch"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/official"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
 )

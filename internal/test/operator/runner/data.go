@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/launch"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 )
 

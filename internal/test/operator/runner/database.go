@@ -11,8 +11,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/launch/dist"
-	"github.com/nacos-tck/nacos-tck/internal/launch/mysql"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/dist"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/mysql"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 

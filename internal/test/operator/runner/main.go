@@ -18,7 +18,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/launch"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/official"
 )
 

@@ -10,11 +10,11 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/launch"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch"
+	"github.com/nacos-tck/nacos-tck/fixtures/upgradefacts"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/operator"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 )
 
 const (
@@ -73,7 +73,7 @@ func (r *round) install() error {
 			strings.ReplaceAll(string(shipped), "=\n", "= \n"), // the start script of Nacos 3 would ask for these values
 			fmt.Sprint(port, "=", portOf(node)), fmt.Sprint("nacos.console.port=", 8080+node), "nacos.inetutils.ip-address=127.0.0.1",
 			"spring.datasource.platform=mysql", "db.num=1", "db.url.0=" + db.URL(), "db.user.0=" + db.User, "db.password.0=" + db.Password,
-			"nacos.core.auth.enabled=true", upgrade.TokenSecretProperty(r.Path[0].Version) + "=" + keys.Secret,
+			"nacos.core.auth.enabled=true", upgradefacts.TokenSecretProperty(r.Path[0].Version) + "=" + keys.Secret,
 			"nacos.core.auth.server.identity.key=" + launch.IdentityKey, "nacos.core.auth.server.identity.value=" + keys.Identity,
 		}
 		err = errors.Join(

@@ -14,12 +14,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/launch/mysql"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/mysql"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/official"
 	"github.com/nacos-tck/nacos-tck/internal/test/operator"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
+	"github.com/nacos-tck/nacos-tck/upgrade/plan"
+	"github.com/nacos-tck/nacos-tck/upgrade/runbook"
 )
 
 // besideRunbook is the heading in the log for commands that are no blocks of the runbook.

@@ -1,0 +1,156 @@
+package official
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/match"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// decoder has the rules by which the JSON library of a client rejects a whole answer.
+type decoder struct {
+	// required properties must have a value. Those in notNull may also be absent.
+	required, notNull names
+	// types has the properties whose values the library does not convert.
+	types map[string]jsonType
+	// booleans has the texts and numbers that the library takes for a boolean all the same, in lower case.
+	booleans []string
+}
+
+// booleansOfPydantic are the values that pydantic 2 converts.
+var booleansOfPydantic = strings.Fields("0 1 f t n y no yes off on false true")
+
+func (d decoder) canRead(value any, want jsonType) bool {
+	isConverted := want == aBoolean && slices.Contains(d.booleans, strings.ToLower(fmt.Sprint(value)))
+	return value == nil || typeOf(value) == want || isConverted
+}
+
+// names has names of properties, separated by spaces. Its keys are payload types, or the following kinds of objects.
+type names map[string]string
+
+const (
+	anyResponse   = "response"
+	anyRequest    = "request"
+	login         = "login"
+	serviceInfo   = "serviceInfo"
+	host          = "hosts"
+	changedConfig = "changedConfigs"
+)
+
+// jsonType is a type of JSON in words.
+type jsonType string
+
+const (
+	aText    jsonType = "a text"
+	aNumber  jsonType = "a number"
+	aBoolean jsonType = "a boolean"
+	another  jsonType = "an object or an array"
+)
+
+func typeOf(value any) jsonType {
+	switch value.(type) {
+	case string:
+		return aText
+	case float64:
+		return aNumber
+	case bool:
+		return aBoolean
+	}
+	return another
+}
+
+const texts = "message requestId connectionId name groupName clusters checksum instanceId ip clusterName serviceName " +
+	"content contentType md5 encryptedDataKey dataId group tenant accessToken"
+
+// typesOfNacos has the properties that all clients with strict types declare.
+var typesOfNacos = merged(
+	typed(aText, texts),
+	typed(aNumber, "resultCode errorCode cacheMillis lastRefTime port weight lastModified tokenTtl"),
+	typed(aBoolean, "healthy enabled ephemeral"),
+)
+
+func typed(t jsonType, properties string) map[string]jsonType {
+	types := map[string]jsonType{}
+	for name := range strings.FieldsSeq(properties) {
+		types[name] = t
+	}
+	return types
+}
+
+// decode returns the first reason why the client cannot read an object of these kinds, or the objects in it.
+func (d decoder) decode(object map[string]any, kinds ...string) *match.Fault {
+	for _, name := range slices.Sorted(maps.Keys(object)) {
+		if fault := d.decodeProperty(name, object[name]); fault != nil {
+			return fault
+		}
+	}
+
+	// A library finds a missing property only at the end of the object.
+	for _, kind := range kinds {
+		if fault := d.checkPresence(object, kind); fault != nil {
+			return fault
+		}
+	}
+	return nil
+}
+
+func (d decoder) checkPresence(object map[string]any, kind string) *match.Fault {
+	for name := range strings.FieldsSeq(d.required[kind]) {
+		if object[name] == nil {
+			return lacking(name)
+		}
+	}
+
+	for name := range strings.FieldsSeq(d.notNull[kind]) {
+		if isNull(object, name) {
+			return nullIn(name)
+		}
+	}
+	return nil
+}
+
+func (d decoder) decodeProperty(name string, value any) *match.Fault {
+	if want, isTyped := d.types[name]; isTyped && !d.canRead(value, want) {
+		return unusable("Answers have %s in `%s`, where clients need %s", typeOf(value), name, want)
+	}
+	if name != serviceInfo && name != host && name != changedConfig {
+		return nil
+	}
+
+	items, isList := value.([]any)
+	if !isList {
+		items = []any{value}
+	}
+
+	for _, item := range items {
+		object, isObject := item.(map[string]any)
+		if !isObject {
+			continue
+		}
+		if fault := d.decode(object, name); fault != nil {
+			return fault
+		}
+	}
+	return nil
+}
+
+func isNull(object map[string]any, name string) bool {
+	value, isPresent := object[name]
+	return isPresent && value == nil
+}
+
+func lacking(property string) *match.Fault {
+	return &match.Fault{Kind: reports.MissingProperty, Text: property}
+}
+
+func nullIn(property string) *match.Fault {
+	return unusable("Answers have null in `%s`, which clients cannot read", property)
+}
+
+// unusable returns the fault of an answer that reports success.
+func unusable(format string, args ...any) *match.Fault {
+	return &match.Fault{Kind: reports.WrongSuccess, Text: fmt.Sprintf(format, args...)}
+}

@@ -1,0 +1,117 @@
+package cutover
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/mysql"
+	"github.com/nacos-tck/nacos-tck/fixtures/members"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// Clients can get data that no API lists, such as the releases for a tag. No restore copies that data, and no comparison misses it.
+// Only a count from the database shows that the old cluster has none.
+
+// Counts has the number of rows for each snapshot.UnlistedKind that could be counted, by its name.
+type Counts map[string]int
+
+func countingStatement(kind snapshot.UnlistedKind) string { return "SELECT COUNT(*) FROM " + kind.Rows }
+
+// CountInEmbeddedStorage asks a node of the old cluster to count. Most releases since 2.4 refuse that.
+func CountInEmbeddedStorage(ctx context.Context, old snapshot.Snapshot, node wire.HTTPOptions) Counts {
+	version := api.V1
+	if snapshot.IsNacos(old.Version()) && !snapshot.IsBefore(old.Version(), "3.0.0") {
+		version = api.V3
+	}
+
+	counts := Counts{}
+	for _, kind := range old.UnlistedKinds() {
+		rows, _ := members.Ask(ctx, node, version.QueryDatabase(countingStatement(kind))).JSON()["data"].([]any)
+		if len(rows) != 1 {
+			continue
+		}
+
+		row, _ := rows[0].(map[string]any)
+		if count, isNumber := row["1"].(float64); isNumber { // Derby numbers the columns without a name
+			counts[kind.Name] = int(count)
+		}
+	}
+
+	return counts
+}
+
+// CountInDatabase counts in the external database of the old cluster. It refuses another database.
+func CountInDatabase(ctx context.Context, old snapshot.Snapshot, database *mysql.Existing) (Counts, error) {
+	if err := checkDatabase(ctx, old, database); err != nil {
+		return nil, err
+	}
+
+	counts := Counts{}
+	for _, kind := range old.UnlistedKinds() {
+		count, err := database.Count(ctx, countingStatement(kind))
+		if err != nil {
+			return nil, fmt.Errorf("expected to count the %s: %w", kind.Name, err)
+		}
+		counts[kind.Name] = count
+	}
+
+	return counts, nil
+}
+
+// checkDatabase looks for the oldest configuration of the old cluster, because the database of the new cluster would count nothing.
+// That database has the same configurations, but with the times of the restore. Nacos and its database may assume different time
+// zones, which differ by quarters of an hour.
+func checkDatabase(ctx context.Context, old snapshot.Snapshot, database *mysql.Existing) error {
+	if len(old.Modified) == 0 {
+		return nil
+	}
+
+	key := slices.MinFunc(slices.Collect(maps.Keys(old.Modified)), func(a, b snapshot.Key) int {
+		return cmp.Or(cmp.Compare(old.Modified[a], old.Modified[b]), snapshot.CompareKeys(a, b))
+	})
+	group, dataID, _ := strings.Cut(key.Name, "@@")
+	changed := time.UnixMilli(old.Modified[key]).UTC()
+
+	count, err := database.Count(ctx,
+		"SELECT COUNT(*) FROM config_info WHERE group_id = ? AND data_id = ? AND MOD(MINUTE(gmt_modified), 15) = ? AND SECOND(gmt_modified) = ?",
+		group, dataID, changed.Minute()%15, changed.Second())
+	if err != nil {
+		return fmt.Errorf("expected the database of the old cluster: %w", err)
+	}
+	if count == 0 {
+		return fmt.Errorf("expected the database of the old cluster, found one without the %s of %s", key, changed.Format(time.RFC3339))
+	}
+
+	return nil
+}
+
+// unlisted returns a finding for each kind of which the old cluster has some, or may have some.
+func (c Clusters) unlisted() (all []finding) {
+	counts := maps.Collect(maps.All(c.Unlisted))
+	names := []string{snapshot.AIRegistry} // before 3.2, the registry has no tables, and all its items are listed
+	counts[snapshot.AIRegistry] += c.Old.WithoutAIRegistry(nil).About().AIRegistry
+
+	isCounted := map[string]bool{snapshot.AIRegistry: true}
+	for _, kind := range c.Old.UnlistedKinds() {
+		_, isCounted[kind.Name] = c.Unlisted[kind.Name]
+		names = append(names, kind.Name)
+	}
+
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
+		switch {
+		case counts[name] > 0:
+			all = append(all, finding{kind: name, cause: unlistedData, text: fmt.Sprintf("%s: not copied; the old cluster has %d", name, counts[name])})
+		case !isCounted[name]:
+			all = append(all, finding{kind: name, cause: uncountedData, text: name + ": not copied, and no API shows whether the old cluster has some"})
+		}
+	}
+
+	return all
+}
