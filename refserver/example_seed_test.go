@@ -111,7 +111,7 @@ func ExampleServer_Dump() {
 		panic(err)
 	}
 	// Output:
-	// # State of a Nacos 2.5.1 server, for nacos-tck serve --seed and refserver.WithSeed.
+	// # State of a Nacos 2.5.1 server, for nacos-tck serve --snapshot and refserver.WithSeed.
 	// configs:
 	//   - dataId: app.yaml
 	//     type: yaml

@@ -59,7 +59,7 @@ func (s *Server) domains(st state) domains.Domains {
 // clients, are left out, and so are generated ids, times, authors and history. A closed server writes its last state.
 func (s *Server) Dump(out io.Writer) error {
 	p := s.current()
-	if _, err := fmt.Fprintf(out, "# State of a Nacos %s server, for nacos-tck serve --seed and refserver.WithSeed.\n", s.b.Server.Version); err != nil {
+	if _, err := fmt.Fprintf(out, "# State of a Nacos %s server, for nacos-tck serve --snapshot and refserver.WithSeed.\n", s.b.Server.Version); err != nil {
 		return err
 	}
 	return s.domains(p.state).Collect().Write(out)

@@ -43,8 +43,8 @@ func TestClientRefusesBadFlags(t *testing.T) {
 }
 
 func TestListsKeepClientsAndServersApart(t *testing.T) {
-	expectOutput(t, run(t, "list", "requirements", "--client"), reports.ExitExpected, "client.redo.instances ")
-	expectOutput(t, run(t, "list", "--client"), reports.ExitExpected, "a correct client", "--all runs it")
+	expectOutput(t, run(t, "list", "requirements", "--clients"), reports.ExitExpected, "client.redo.instances ")
+	expectOutput(t, run(t, "list", "--clients"), reports.ExitExpected, "a correct client", "--all runs it")
 	if r := run(t, "list", "requirements"); strings.Contains("\n"+r.stdout, "\nclient.") {
 		t.Errorf("expected only requirements for servers, found\n%s", r.stdout)
 	}

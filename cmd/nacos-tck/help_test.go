@@ -63,27 +63,6 @@ func TestHelpListsOwnFlagsFirst(t *testing.T) {
 	g.Expect(own + ofTarget).NotTo(ContainSubstring("--ca-cert"))
 }
 
-func TestOldNamesOfFlagsSetTheNewOnes(t *testing.T) {
-	t.Parallel()
-	for _, c := range []struct{ command, old, name, value string }{
-		{"snapshot", "--rate=7", "read-rate", "7"},
-		{"snapshot diff", "--rate=7", "read-rate", "7"},
-		{"upgrade", "--rate=7", "read-rate", "7"},
-		{"upgrade check", "--rate=7", "read-rate", "7"},
-		{"list", "--client", "clients", "true"},
-		{"list checks", "--client", "clients", "true"},
-	} {
-		g := NewWithT(t)
-		command, _, err := newRoot().Find(strings.Fields(c.command))
-		g.Expect(err).To(Succeed())
-
-		g.Expect(command.ParseFlags([]string{c.old})).To(Succeed())
-
-		g.Expect(command.Flag(c.name).Value.String()).To(Equal(c.value), c.command)
-		g.Expect(command.Flags().Changed(c.name)).To(BeTrue(), c.command)
-	}
-}
-
 func TestServerAsArgumentOrAsFlag(t *testing.T) {
 	t.Parallel()
 	address := startServing(t, "--port", "0").addresses[0]

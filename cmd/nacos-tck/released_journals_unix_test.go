@@ -45,7 +45,7 @@ func TestReleasedJournalsOfDataChangesAreUndone(t *testing.T) {
 	eachReleased(t, "undo", func(t *testing.T, dir string) {
 		g := NewWithT(t)
 		journals := ownJournals(t, "undo")
-		address := startServing(t, "--port", "0", "--seed", filepath.Join(dir, "leftovers.yaml")).addresses[0]
+		address := startServing(t, "--port", "0", "--snapshot", filepath.Join(dir, "leftovers.yaml")).addresses[0]
 		copyJournals(g, filepath.Join(dir, "journals"), journals, address)
 		before := filepath.Join(dir, "before.yaml")
 		g.Expect(run(t, "snapshot", "diff", address, before).code).To(Equal(reports.ExitFailed))
@@ -63,7 +63,7 @@ func TestReleasedJournalsOfDataChangesAreUndone(t *testing.T) {
 func TestReleasedRecordOfACopyLetsItCatchUp(t *testing.T) {
 	eachReleased(t, "copy", func(t *testing.T, dir string) {
 		g := NewWithT(t)
-		address := startServing(t, "--port", "0", "--seed", filepath.Join(dir, "target.yaml")).addresses[0]
+		address := startServing(t, "--port", "0", "--snapshot", filepath.Join(dir, "target.yaml")).addresses[0]
 		read := func(query string) func() string {
 			return func() string { return get(t, "http://"+address+"/nacos/v1/cs/configs?group=DEFAULT_GROUP&"+query) }
 		}
@@ -91,7 +91,7 @@ func TestReleasedRecordOfSettingsBringsThemBack(t *testing.T) {
 		const provider = "services: [{name: web, ephemeral: true, instances: [{ip: 127.0.0.8, port: 8080}]}]\n"
 		const user = `users: [{name: alice, passwordHash: "$2a$10$gftB3xwE6cxa7sttXy0WFevXh/N9Svkp2mFiRpMkEYQAgXBMTZfjq"}]`
 		source := startServing(t, "--port", "0").addresses[0]
-		target := startServing(t, "--port", "0", "--seed", writeFile(t, provider+user)).addresses[0]
+		target := startServing(t, "--port", "0", "--snapshot", writeFile(t, provider+user)).addresses[0]
 
 		stored, err := os.ReadFile(filepath.Join(dir, "record.json"))
 		g.Expect(err).To(Succeed())
@@ -111,7 +111,7 @@ func TestReleasedBackupIsPutBack(t *testing.T) {
 	eachReleased(t, "backup", func(t *testing.T, dir string) {
 		g := NewWithT(t)
 		ownJournals(t, "backups")
-		address := startServing(t, "--port", "0", "--seed", filepath.Join(dir, "target.yaml")).addresses[0]
+		address := startServing(t, "--port", "0", "--snapshot", filepath.Join(dir, "target.yaml")).addresses[0]
 		read := func(query string) func() string {
 			return func() string { return get(t, "http://"+address+"/nacos/v1/cs/configs?group=DEFAULT_GROUP&"+query) }
 		}

@@ -360,7 +360,7 @@ func TestExpectationsAreWrittenAndMet(t *testing.T) {
 
 func TestLists(t *testing.T) {
 	t.Parallel()
-	for _, name := range []string{"requirements", "checks", "timelines", "mutants", "lines"} {
+	for _, name := range []string{"requirements", "checks", "scenarios", "mutants", "lines"} {
 		t.Run(name, func(t *testing.T) {
 			text := run(t, "list", name)
 			text.check(t, reports.ExitExpected)

@@ -302,7 +302,7 @@ func (s *secretSearch) inWatchedApplication() {
 	testenv.Program(s.t, "curl")
 	s.t.Setenv("DB_PASSWORD", s.secret())
 
-	r := s.run("client", "watch", "--line", "2.5", "--seed", seed, "--show-output", "--verbose", "--out", "out", "--", "sh", script, "--token", s.secret())
+	r := s.run("client", "watch", "--line", "2.5", "--snapshot", seed, "--show-output", "--verbose", "--out", "out", "--", "sh", script, "--token", s.secret())
 	s.expect(r, "--token *** ***")
 	if !regexp.MustCompile(`"Method":"POST".*"URL":"/nacos/v1/ns/instance\?accessToken=\*\*\*".*east`).MatchString(r.files) {
 		s.t.Errorf("expected the registration with its harmless metadata in the event log, found: %s", r.stdout)

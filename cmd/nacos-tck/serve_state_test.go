@@ -34,7 +34,7 @@ func TestServeSeedAndDump(t *testing.T) {
 	const app, mine = "/nacos/v1/cs/configs?dataId=application.yaml&group=DEFAULT_GROUP", "/nacos/v1/cs/configs?dataId=mine&group=G"
 	for i, args := range [][]string{
 		{"--snapshot", "../../docs/seed/data.yaml", "--dump", dumps[0]},
-		{"--seed", dumps[0], "--data", data, "--dump", dumps[1]},
+		{"--snapshot", dumps[0], "--data", data, "--dump", dumps[1]},
 		{"--data", data, "--dump", dumps[2]},
 	} {
 		address, end := runServe(t, filepath.Join(t.TempDir(), "ready"), t.Output(), args...)

@@ -25,7 +25,7 @@ func Read(file string) (Snapshot, error) {
 
 // Save writes a file that only its owner can read.
 func (s Snapshot) Save(file string) error {
-	head := "# State of a Nacos server, for nacos-tck snapshot diff, snapshot restore and serve --seed.\n"
+	head := "# State of a Nacos server, for nacos-tck snapshot diff, snapshot restore and serve --snapshot.\n"
 	if s.IsBackup() {
 		head = "# Only the items that a restore has overwritten or deleted. nacos-tck snapshot restore puts them back.\n"
 	} else if statement := s.CountingSQL(); statement != "" {

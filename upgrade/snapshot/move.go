@@ -7,7 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/internal/permission"
 )
 
-// MoveBetween takes a seed that someone wrote as meant for the release of the other side, where serve --seed would store it as it is.
+// MoveBetween takes a seed that someone wrote as meant for the release of the other side, where serve --snapshot would store it as it is.
 func MoveBetween(before, after Snapshot) permission.Move {
 	m := permission.Move{
 		From: permission.SpellingOf(before.Version()), OldName: cmp.Or(before.Version(), "the first"),

@@ -18,7 +18,6 @@ func TestWithAndWithoutLeaveTheOriginalAlone(t *testing.T) {
 		{original.With("c", "3", "4"), "a=1&b=2&c=3&c=4"},
 		{original.With("a", ""), "a=&b=2"},
 		{original.Without("a", "b", "unknown"), ""},
-		{original.With("a"), "b=2"}, // as programs of earlier releases remove a parameter
 		{api.Request{}.With("a", "1"), "a=1"},
 		{original, "a=1&b=2"},
 	} {

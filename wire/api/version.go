@@ -117,12 +117,10 @@ func (r Request) InForm() Request {
 	return r
 }
 
-// With returns the request with a parameter of the query set. For programs of earlier releases, a call without a value is Without.
+// With returns the request with a parameter of the query set.
 func (r Request) With(name string, value ...string) Request {
 	r = r.Without(name)
-	if len(value) > 0 {
-		r.Query[name] = value
-	}
+	r.Query[name] = value
 	return r
 }
 

@@ -27,14 +27,14 @@ type Receiver struct {
 	silent  atomic.Bool // does not acknowledge pushes
 	reached atomic.Bool // by a datagram
 	arrived chan struct{}
-	pushes  *pushLog // a pointer, because programs of earlier releases can compare receivers
+	pushes  pushLog
 	reader  sync.WaitGroup
 }
 
 // Receive opens a UDP port to which the server can push until the scenario has ended. It ends the scenario with an
 // UnreachableError unless it is certain that datagrams can arrive.
 func (s *Session) Receive(name string) *Receiver {
-	r := &Receiver{Agent: "Nacos-Java-Client:v1.4.8", session: s, name: name, arrived: make(chan struct{}, 1), pushes: &pushLog{}}
+	r := &Receiver{Agent: "Nacos-Java-Client:v1.4.8", session: s, name: name, arrived: make(chan struct{}, 1)}
 	if s.rehearsal != nil {
 		s.rehearsal.plan.NeedsDatagrams = true
 		return r

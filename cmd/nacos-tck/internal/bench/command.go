@@ -75,6 +75,7 @@ other users of a server, so --target needs --rate. "nacos-tck bench run --help" 
 		},
 		RunE: func(c *cobra.Command, _ []string) error { return f.run(c, scenario.Default) },
 	}
+	f.target.Register(c)
 	f.register(c)
 	f.registerPods(c)
 	c.AddCommand(newRun(), newCapacity(), newList(), newWorker(), newMerge(), newNacos(),
@@ -105,6 +106,7 @@ are met, 1 also if one failed, 2 if one is undecided.`,
 		},
 		RunE: func(c *cobra.Command, args []string) error { return f.run(c, args[0]) },
 	}
+	f.target.Register(c)
 	f.register(c)
 	f.registerPods(c)
 	return c
@@ -136,7 +138,6 @@ func outcomesHelp() string {
 }
 
 func (f *benchFlags) register(c *cobra.Command) {
-	f.target.Register(c)
 	help.AddFlags(c, "Load", func(flags *pflag.FlagSet) {
 		flags.IntVar(&f.Rate, "rate", 0, "`requests` per second; default: that of the scenario")
 		flags.IntVar(&f.RampTo, "ramp", 0, "`requests` per second at the end; the rate changes evenly from --rate, by default from a tenth")

@@ -6,7 +6,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
-	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 )
 
@@ -46,9 +45,11 @@ The exit code is 0 if the part was sent to its end, whatever the verdict: bench 
 			return err
 		},
 	}
+	// All workers load the same running server, so none has the flags that start one.
+	f.target.RegisterURL(c)
+	f.target.RegisterAccess(c)
 	f.register(c)
 	f.registerTold(c)
-	cli.HideStart(c) // all workers load the same running server
 	return c
 }
 

@@ -112,11 +112,6 @@ func (f *TargetFlags) RegisterStart(c *cobra.Command) {
 	})
 }
 
-// HideStart hides the flags that start a server, in a command that accepts them only because earlier releases did.
-func HideStart(c *cobra.Command) {
-	help.Hide(c, "dist", "image", "process", "nodes", "mysql", "mysql-schema", "property", "java", "jvm-option", "env")
-}
-
 // RegisterFaults adds the flags for faults of a running deployment.
 func (f *TargetFlags) RegisterFaults(c *cobra.Command) {
 	f.AddGroup(c, "Faults of --target and --kube", func(flags *pflag.FlagSet) {
@@ -151,7 +146,7 @@ func (f *TargetFlags) Command(words ...string) string {
 	}
 	for _, flag := range f.flags {
 		switch {
-		case !flag.Changed || help.IsAlias(flag) || flag.Name == "password" || flag.Name == "secret-key":
+		case !flag.Changed || flag.Name == "password" || flag.Name == "secret-key":
 		case flag.Value.Type() == "bool":
 			words = append(words, "--"+flag.Name+"="+flag.Value.String())
 		default:

@@ -64,7 +64,6 @@ The application is stopped at the end, however the run ends. Exit codes are thos
 	c.Flags().SetInterspersed(false) // the flags after the program are its own
 	help.AddFlags(c, "Servers", func(flags *pflag.FlagSet) {
 		flags.StringVar(&f.snapshot, "snapshot", "", "start the servers with the data in a YAML `file`: a snapshot, or your own")
-		help.Alias(flags, "seed", "snapshot")
 		flags.StringVar(&f.line, "line", "", "release `line` of the servers ("+strings.Join(fixtures.Lines(), ", ")+
 			"); default: that of the snapshot, or "+clients.DefaultWatchLine)
 		flags.IntVar(&f.port, "port", 0, "HTTP `port` of the first server, for an application with a fixed address; default: a free one")
@@ -73,7 +72,6 @@ The application is stopped at the end, however the run ends. Exit codes are thos
 		flags.DurationVar(&f.settle, "settle", clients.DefaultSettle, "begin the faults when the application has done nothing new for this `time`")
 		flags.DurationVar(&f.budget, "budget", clients.DefaultTimeout,
 			"end the run after this `time`; the application has half of it for its first request")
-		help.Alias(flags, "timeout", "budget")
 		flags.BoolVar(&f.showOutput, "show-output", false, "print the output of the application; --out keeps it in "+applicationLog)
 	})
 	help.AddFlags(c, "Checks", func(flags *pflag.FlagSet) {

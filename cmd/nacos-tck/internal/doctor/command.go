@@ -3,7 +3,6 @@ package doctor
 
 import (
 	"io"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -63,9 +62,9 @@ Where files cannot tell, "nacos-tck client watch" shows what a running applicati
 	flags.DurationVar(&f.Hold, "hold", 0, "`time` to keep a connection and a long poll open, to find out whether a proxy ends them")
 	flags.BoolVar(&f.DialInstances, "dial-instances", false, "open and close a TCP connection to at most 20 instances of the services; sends no data")
 	flags.BoolVar(&f.json, "json", false, "print JSON")
-	f.target.Register(c)
+	f.target.RegisterURL(c)
+	f.target.RegisterAccess(c)
 	f.target.RegisterInCluster(c)
-	cli.HideStart(c)
 	return c
 }
 
@@ -83,18 +82,7 @@ func (f *doctorFlags) run(c *cobra.Command, args []string) error {
 	if f.target.Kind() == target.Kubernetes {
 		return f.examineKube(c)
 	}
-	// The address may also come from the application. What keeps nacos-tck from opening that target is what the user wants to know.
-	if f.target.Kind() == target.Running || f.target.IsReference() {
-		return f.examine(c)
-	}
-	return f.target.Use(c, target.Options{Use: target.Reading}, func(servers *target.Servers) error {
-		var urls []string
-		for _, node := range servers.Source.Target().All() {
-			urls = append(urls, node.HTTPOptions().Origin()+node.ContextPath)
-		}
-		f.Address.URL = strings.Join(urls, ",")
-		return f.examine(c)
-	})
+	return f.examine(c)
 }
 
 func (f *doctorFlags) check() error {

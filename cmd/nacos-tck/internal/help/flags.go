@@ -40,31 +40,6 @@ func Hide(c *cobra.Command, names ...string) {
 	}
 }
 
-// Alias adds the old name of a renamed flag as a hidden flag. Setting it marks the renamed flag as changed.
-func Alias(flags *pflag.FlagSet, oldName, name string) {
-	renamed := flags.Lookup(name)
-
-	alias := flags.VarPF(aliasValue{Value: renamed.Value, renamed: renamed}, oldName, "", renamed.Usage)
-	alias.NoOptDefVal = renamed.NoOptDefVal
-	alias.Hidden = true
-}
-
-// IsAlias reports whether a flag is the old name of another flag.
-func IsAlias(flag *pflag.Flag) bool {
-	_, isAlias := flag.Value.(aliasValue)
-	return isAlias
-}
-
-type aliasValue struct {
-	pflag.Value
-	renamed *pflag.Flag
-}
-
-func (v aliasValue) Set(text string) error {
-	v.renamed.Changed = true
-	return v.Value.Set(text)
-}
-
 // AllFlags lists the flags of a command by their titles, including the shared flags.
 func AllFlags(c *cobra.Command) string { return listByTitle(visibleFlags(c.Flags())) }
 

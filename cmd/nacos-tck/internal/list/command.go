@@ -42,8 +42,7 @@ func New() *cobra.Command {
 	}
 	help.AddFlags(c, "Checks", selection.Register)
 	f.addClientFlag(c)
-	c.PersistentFlags().StringVar(&f.Line, "line", fixtures.DefaultLine,
-		"`line` of Nacos to list ("+strings.Join(fixtures.Lines(), ", ")+"), or a release such as 2.2.3")
+	f.addLineFlag(c)
 	c.PersistentFlags().BoolVar(&f.JSON, "json", false, "print JSON")
 	for _, list := range []struct {
 		name, about string
@@ -53,8 +52,7 @@ func New() *cobra.Command {
 	}{
 		{name: "requirements", about: "what a server must do", write: Requirements, hasClients: true},
 		{name: "checks", about: "the tests for the requirements; use their ids with --select", write: Checks, hasClients: true},
-		{name: "scenarios", about: "the scenarios that a run records", write: Timelines, hasClients: true},
-		{name: "timelines", about: "the scenarios, by their old name", write: Timelines, hasClients: true, isHidden: true},
+		{name: "scenarios", about: "the scenarios that a run records", write: Scenarios, hasClients: true},
 		{name: "defects", about: "what released versions of Nacos do wrong", write: Defects},
 		{name: "mutants", about: "deliberately broken servers, for contributors", write: Mutants, isHidden: true},
 	} {
@@ -69,24 +67,24 @@ func New() *cobra.Command {
 				return exit.Defect(list.write(f, c.OutOrStdout()))
 			},
 		}
+		f.addLineFlag(command)
 		if list.hasClients {
 			f.addClientFlag(command)
 		}
 		c.AddCommand(command)
 	}
 
-	for _, command := range []*cobra.Command{newLines(&f), newChanges(&f)} {
-		// These commands take their lines as arguments, so the inherited flag has no effect.
-		command.Flags().String("line", "", "ignored `line`")
-		help.Hide(command, "line")
-		c.AddCommand(command)
-	}
+	c.AddCommand(newLines(&f), newChanges(&f))
 	return c
+}
+
+func (o *Options) addLineFlag(c *cobra.Command) {
+	c.Flags().StringVar(&o.Line, "line", fixtures.DefaultLine,
+		"`line` of Nacos to list ("+strings.Join(fixtures.Lines(), ", ")+"), or a release such as 2.2.3")
 }
 
 func (o *Options) addClientFlag(c *cobra.Command) {
 	c.Flags().BoolVar(&o.Client, "clients", false, "list what the command client tests of client libraries")
-	help.Alias(c.Flags(), "client", "clients")
 }
 
 func newLines(f *Options) *cobra.Command {

@@ -64,8 +64,8 @@ func Checks(o Options, out io.Writer) error {
 	})
 }
 
-// Timelines lists the scenarios that a run records.
-func Timelines(o Options, out io.Writer) error {
+// Scenarios lists the scenarios that a run records.
+func Scenarios(o Options, out io.Writer) error {
 	plan, err := o.plan()
 	if err != nil {
 		return err

@@ -62,7 +62,6 @@ The snapshot of a server with a login is served only with a login, unless you ad
 	help.AddFlags(c, "State", func(flags *pflag.FlagSet) {
 		flags.StringVar(&o.Data, "data", "", "`directory` for the state, created if missing; only one server can use it")
 		flags.StringVar(&o.State.Seed, "snapshot", "", "start with the state in a YAML `file` of nacos-tck snapshot or --dump")
-		help.Alias(flags, "seed", "snapshot")
 		flags.StringVar(&o.State.Dump, "dump", "", "write the state to a YAML `file` when the server ends")
 	})
 	help.AddFlags(c, "Authentication", func(flags *pflag.FlagSet) {

@@ -37,13 +37,13 @@ const (
 func (f *snapshotFlags) register(c *cobra.Command, rateName string) {
 	f.rateName = rateName
 	c.Flags().IntVar(&f.options.Rate, rateName, capture.DefaultRate, "most `requests` per second to each node; 0 for no limit")
-	if rateName != rateFlag {
-		help.Alias(c.Flags(), rateFlag, rateName)
-	}
-
-	c.Flags().StringSliceVar(&f.options.Only, "namespace", nil, "only the services and configurations in these `namespaces`; default: all")
 	f.target.RegisterURL(c)
 	f.target.RegisterAccess(c)
+}
+
+// registerNamespaces is for all commands except cutover: a cluster is switched off as a whole.
+func (f *snapshotFlags) registerNamespaces(c *cobra.Command) {
+	c.Flags().StringSliceVar(&f.options.Only, "namespace", nil, "only the services and configurations in these `namespaces`; default: all")
 }
 
 // servers returns what --target or --kube names, as one word.
@@ -113,6 +113,7 @@ The exit code is 2 if the server did not show all its data. The file then names 
 	}
 	c.Flags().StringVar(&out, "out", "", "`file` to write")
 	c.Flags().BoolVar(&f.options.Contents, "contents", false, "keep the contents of configurations and the hashes of passwords")
+	f.registerNamespaces(c)
 	f.register(c, readRateFlag)
 	cli.AcceptURLArgument(c)
 	c.AddCommand(newDiff(), newRestore())
@@ -141,6 +142,7 @@ The exit code is 1 if something of A is missing or changed, or the nodes of B di
 		},
 	}
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	f.registerNamespaces(c)
 	f.register(c, readRateFlag)
 	return c
 }
@@ -197,6 +199,7 @@ snapshot or the server did not show all data.`,
 	c.Flags().StringArrayVar(&f.accepted, "accept-loss", nil, "give up this `item` of the protection of the data, as an error names it; can be repeated")
 	c.Flags().BoolVar(&disposable, "disposable", false, "write many configurations even if a restart could then hide others")
 	c.Flags().BoolVar(&apply, "apply", false, "make the writes of the plan")
+	f.registerNamespaces(c)
 	f.register(c, rateFlag)
 	return c
 }

@@ -11,7 +11,6 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
-	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/launch/mysql"
 	"github.com/nacos-tck/nacos-tck/fixtures/members"
@@ -51,9 +50,6 @@ or if this machine has no record of the copies. Two names for one server are ref
 			if len(args) != 2 || slices.Contains(args, "") {
 				return exit.Usage("expected the old and the new servers, such as: old-0,old-1 new-0,new-1; found %d arguments", len(args))
 			}
-			if len(f.options.Only) > 0 {
-				return exit.Usage("--namespace: expected no namespaces, because a cluster is switched off as a whole")
-			}
 			if at := slices.IndexFunc(args, isFile); at >= 0 {
 				return exit.Usage("expected running servers, because only they show their clients, found the file %s", args[at])
 			}
@@ -80,7 +76,6 @@ or if this machine has no record of the copies. Two names for one server are ref
 	c.Flags().StringArrayVar(&f.accepted, "accept-loss", nil, "do not count this `item`, as a line \"to do\" names it; can be repeated")
 	c.Flags().StringVar(&dsn, "mysql", "", "`DSN` of the database of OLD, with its schema, in which to count what no API lists")
 	f.register(c, readRateFlag)
-	help.Hide(c, "namespace")
 
 	return c
 }

@@ -59,7 +59,6 @@ if it is not known whether a version starts with the files of --home.
 	flags.StringVar(&f.snapshot, "snapshot", "", "`file` of nacos-tck snapshot with the data to try; default: the data of --target")
 	flags.StringVar(&f.runbook, "runbook", "", "write runbook.md with its functions and SQL to a `directory`")
 	flags.IntVar(&f.rate, "read-rate", capture.DefaultRate, "most `requests` per second while the data of --target is read; 0 for no limit")
-	help.Alias(flags, "rate", "read-rate")
 	flags.BoolVar(&f.json, "json", false, "print JSON")
 	flags.BoolVar(&f.trialSettings, "trial-settings", false, "for the functions of a runbook: print the settings for a trial")
 	flags.BoolVar(&f.recheck, "recheck", false, "for the functions of a runbook: judge only --schema, or the settings on the input")

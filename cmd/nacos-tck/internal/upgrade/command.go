@@ -82,7 +82,6 @@ func (f *upgradeFlags) registerModes(c *cobra.Command) {
 		flags.BoolVar(&r.Yes, "yes", false, "do not ask on a terminal before the first write, or an upgrade with known problems")
 		flags.IntVar(&r.Rate, "read-rate", capture.DefaultRate,
 			"most `requests` per second to each node of --target for your data; 0 for no limit")
-		help.Alias(flags, "rate", "read-rate")
 	})
 	f.Target.AddGroup(c, "Rehearsing or watching", func(flags *pflag.FlagSet) {
 		flags.StringVar(&r.To, "to", "", "new `version`, of the same kind as --from; with --target, the one that all nodes must report at the end")

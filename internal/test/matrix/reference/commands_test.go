@@ -20,10 +20,10 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/harm"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix"
-	"github.com/nacos-tck/nacos-tck/upgrade/watch"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/upgrade/watch"
 )
 
 // Execute calls the packages as the commands do. The SDK is left out, because it needs real time.
@@ -101,7 +101,7 @@ func takeSnapshot(ctx context.Context, source fixtures.Source) matrix.Output {
 func (d *deployment) watchUpgrade(ctx context.Context, source fixtures.Source) (o matrix.Output) {
 	o.Report, o.Err = chaos.Run(ctx, chaos.Options{
 		Options: defaultSelection, Scenarios: []scenario.Scenario{scenario.Upgrade(false)}, Cluster: watched(source.Target().All()),
-		Header: reports.Header{Kind: reports.UpgradeRun}, To: d.targets[0].Version, ReadOnly: true, 
+		Header: reports.Header{Kind: reports.UpgradeRun}, To: d.targets[0].Version, ReadOnly: true,
 		Watcher: watch.Watcher{Rate: capture.DefaultRate},
 		Upgrade: func(context.Context, func(int) bool) error { return nil },
 	})
@@ -161,7 +161,7 @@ func (d *deployment) runChaos(ctx context.Context, servers cluster.Cluster) (o m
 func (d *deployment) writeDuringUpgrade(ctx context.Context, servers cluster.Cluster) (o matrix.Output) {
 	options := chaos.Options{
 		Options: defaultSelection, Scenarios: []scenario.Scenario{scenario.Upgrade(false)}, Cluster: servers,
-		Header: reports.Header{Kind: reports.UpgradeRun}, To: d.targets[0].Version, 
+		Header: reports.Header{Kind: reports.UpgradeRun}, To: d.targets[0].Version,
 		Watcher: watch.Watcher{Rate: capture.DefaultRate},
 		Upgrade: func(context.Context, func(int) bool) error { return nil },
 	}
