@@ -87,9 +87,6 @@ linters:
         text: (ST1005|ST1011|error strings should not be capitalized)
       - path: _test\.go
         text: should not use dot imports
-      # These are programs that were written for the first release.
-      - path: ^(internal/test|refserver/internal)/compat/
-        text: SA1019
 formatters:
   enable:
     - gofmt

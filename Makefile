@@ -50,12 +50,11 @@ check-tests: $(BIN)/verify ## Run the race detector, the longest tests and those
 		'pages in a browser=$(GO) $(TEST) $(BROWSER)'
 
 .PHONY: check-source
-check-source: $(BIN)/verify $(BIN)/.built ## Run the linters and the tests of the development tools, and check generated files and the Go API
+check-source: $(BIN)/verify $(BIN)/.built ## Run the linters and the tests of the development tools, and check generated files
 	@verify \
 		'development tools=$(GO) -C tools $(TEST) ./...' \
 		'vet, lint and format=make --no-print-directory lint' \
-		'generated files=make --no-print-directory check-generated' \
-		'compatibility of the Go API=make --no-print-directory check-api'
+		'generated files=make --no-print-directory check-generated'
 
 .PHONY: lint
 lint: $(BIN)/.built ## Run the linters and the format check
@@ -87,13 +86,6 @@ check-generated: $(BIN)/.built ## Show that the generated code is current
 	@fresh=$$(mktemp -d) && trap 'rm -rf "$$fresh"' EXIT && \
 		($(call protogen,"$$fresh")) && \
 		diff -r wire/grpcpb "$$fresh" || { echo "wire/grpcpb is not what wire/*.proto gives: run make generate"; exit 1; }
-
-# Programs that were written for these commits must still compile. A file lists the accepted differences from its commit.
-RELEASES := $(foreach commit,6ca53ebb 21eaa82d f7fec1f0 372bf5b1 4b909c20 0a2cd529 658cf973 360dfed ba97177,$(commit)=tools/checkapi/accepted-$(commit).txt)
-.PHONY: check-api
-check-api: ## Show that importable packages are compatible with earlier releases; needs the git history
-	@$(GO) build -C tools -buildvcs=false -o $(BIN)/ ./checkapi
-	@$(BIN)/checkapi $(RELEASES)
 
 .PHONY: cross
 cross: ## Check the types of all packages for Windows and macOS

@@ -35,5 +35,5 @@ func TestReleasedChecksStayAndLaterChecksHaveAVersion(t *testing.T) {
 	}
 
 	g.Expect(current).To(ContainElements(released))
-	golden.Check(t, "../internal/checkid/checks.txt", []byte(strings.Join(versioned, "\n")+"\n"))
+	golden.Check(t, "../reports/checkid/checks.txt", []byte(strings.Join(versioned, "\n")+"\n"))
 }

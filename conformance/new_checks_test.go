@@ -31,7 +31,7 @@ func TestAllChecksHaveAVersion(t *testing.T) {
 			ids = append(ids, check.ID)
 		}
 	}
-	golden.Check(t, "../internal/checkid/checks.txt", []byte(strings.Join(ids, "\n")+"\n"))
+	golden.Check(t, "../reports/checkid/checks.txt", []byte(strings.Join(ids, "\n")+"\n"))
 }
 
 func TestNewChecksCountAfterARenewal(t *testing.T) {

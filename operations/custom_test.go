@@ -12,7 +12,7 @@ import (
 )
 
 func documentedExample(t *testing.T) string {
-	page, err := os.ReadFile("../../docs/reference/operations.md")
+	page, err := os.ReadFile("../docs/reference/operations.md")
 	NewWithT(t).Expect(err).To(Succeed())
 
 	_, rest, _ := strings.Cut(strings.ReplaceAll(string(page), "\r", ""), "```yaml\n")

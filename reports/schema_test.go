@@ -23,7 +23,7 @@ const schemaPath = "../docs/schema/report.schema.json"
 func schema(t *testing.T) string {
 	t.Helper()
 	r := &generator.Reflector{Mapper: named, Anonymous: true, AllowAdditionalProperties: true}
-	for _, folder := range []string{"./", "../internal/gate"} {
+	for _, folder := range []string{"./", "changes"} {
 		if err := r.AddGoComments("github.com/nacos-tck/nacos-tck/reports", folder); err != nil {
 			t.Fatal(err)
 		}

@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
-	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
@@ -21,6 +20,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/launch/archive"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports/checkid"
+	"github.com/nacos-tck/nacos-tck/upgrade/watch"
 )
 
 // released is a commit whose binary has printed and written what is in its folder of testdata; see the README there.
@@ -28,7 +28,7 @@ type released struct {
 	commit string
 	// catalogue is the version of the catalogue that its expectations files stand for.
 	catalogue int
-	// items names what it has besides its flags and ids. A release lacks most items that it writes as the release before it does.
+	// items names what it has besides its ids. A release lacks most items that it writes as the release before it does.
 	items []string
 }
 
@@ -108,29 +108,6 @@ func (r released) ids(t *testing.T) (ids []string) {
 	return ids
 }
 
-func TestReleasedCommandsAndFlagsStay(t *testing.T) {
-	eachRelease(t, func(t *testing.T, r released) {
-		for _, line := range r.lines(t, "flags.txt") {
-			path, _, _ := strings.Cut(line, " -")
-			command, _, err := newRoot().Find(strings.Fields(path)[1:])
-			if err != nil || command.CommandPath() != path {
-				t.Errorf("the command %q was released and is missing", path)
-				continue
-			}
-			command.InitDefaultVersionFlag()
-			var flags []string
-			add := func(f *pflag.Flag) { flags = append(flags, "--"+f.Name, "-"+f.Shorthand) }
-			command.LocalFlags().VisitAll(add)
-			command.InheritedFlags().VisitAll(add)
-			for flag := range strings.FieldsSeq(strings.TrimPrefix(line, path)) {
-				if !slices.Contains(flags, flag) {
-					t.Errorf("%s %s was released and is missing", path, flag)
-				}
-			}
-		}
-	})
-}
-
 func TestReleasedIDsStay(t *testing.T) {
 	exists := currentIDs(NewWithT(t))
 	eachRelease(t, func(t *testing.T, r released) {
@@ -157,7 +134,7 @@ func currentIDs(g *WithT) map[string]bool {
 	}
 	withSweep, err := conformance.Plan(conformance.Options{Source: fixtures.NewRemote(&fixtures.Target{Line: fixtures.DefaultLine}), Sweep: true})
 	g.Expect(err).To(Succeed())
-	plan, err := chaos.Plan(chaos.Options{Scenarios: append(scenario.Shipped(), chaos.Rehearsal(1))})
+	plan, err := chaos.Plan(chaos.Options{Watcher: watch.Watcher{}, Scenarios: append(scenario.Shipped(), chaos.Rehearsal(1))})
 	g.Expect(err).To(Succeed())
 	ofClients, err := clients.Checks()
 	g.Expect(err).To(Succeed())

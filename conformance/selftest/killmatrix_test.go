@@ -209,7 +209,7 @@ func TestEveryMustCheckIsKilled(t *testing.T) {
 	killers := killersOf()
 	for _, check := range allChecks(t, line) {
 		if check.Rule.Level == reports.Must && len(killers[check.ID]) == 0 && passesOn(provingLine(check.ID), check.ID) {
-			t.Errorf("%s is a MUST check and no mutant proves that it can fail; add one to internal/mutants", check.ID)
+			t.Errorf("%s is a MUST check and no mutant proves that it can fail; add one to refserver/mutants", check.ID)
 		}
 	}
 }

@@ -68,8 +68,7 @@ func load(ctx context.Context, patterns ...string) ([]*packages.Package, error) 
 // importer is a package that imports another package.
 type importer struct {
 	path string
-	// passesOn is false if the import does not concern the importers of this package. That holds for imports of tests, and for those
-	// of deprecated.go, which only the programs of earlier releases use.
+	// passesOn is false if the import does not concern the importers of this package. That holds for imports of tests.
 	passesOn bool
 }
 
@@ -106,7 +105,7 @@ func (g graph) addFile(p *packages.Package, name string) error {
 		return err
 	}
 
-	passesOn := name != "deprecated.go" && !strings.HasSuffix(name, "_test.go")
+	passesOn := !strings.HasSuffix(name, "_test.go")
 	for _, spec := range file.Imports {
 		imported := strings.Trim(spec.Path.Value, `"`)
 		g[imported] = append(g[imported], importer{path: p.PkgPath, passesOn: passesOn})

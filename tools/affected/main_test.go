@@ -7,17 +7,16 @@ import (
 	"testing/fstest"
 )
 
-func TestDependantsEndAtTestsAndDeprecatedFiles(t *testing.T) {
+func TestDependantsEndAtTests(t *testing.T) {
 	module := fstest.MapFS{}
 	for name, text := range map[string]string{
 		"go.mod":                "module m\n\ngo 1.26\n",
 		"server/server.go":      `package server`,
 		"direct/direct.go":      `package direct; import _ "m/server"`,
 		"above/above.go":        `package above; import _ "m/direct"`,
-		"old/deprecated.go":     `package old; import _ "m/server"`,
 		"tested/tested.go":      `package tested`,
 		"tested/tested_test.go": `package tested; import _ "m/server"`,
-		"unaffected/u.go":       `package unaffected; import (_ "m/old"; _ "m/tested")`,
+		"unaffected/u.go":       `package unaffected; import _ "m/tested"`,
 	} {
 		module[name] = &fstest.MapFile{Data: []byte(text)}
 	}
@@ -26,7 +25,7 @@ func TestDependantsEndAtTestsAndDeprecatedFiles(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	want := []string{"m/server", "m/direct", "m/old", "m/tested", "m/above"}
+	want := []string{"m/server", "m/direct", "m/tested", "m/above"}
 	found, err := affectedBy(t.Context(), []string{"./server"})
 	if err != nil || !slices.Equal(found, want) {
 		t.Errorf("expected %q, found %q, %v", want, found, err)

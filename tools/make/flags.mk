@@ -1,6 +1,6 @@
 # The flags of tests and linters, and the tests of each step.
 
-VERIFYING := test test-all check-tests check-source lint check-api types cross
+VERIFYING := test test-all check-tests check-source lint types cross
 
 # Linters and tests spend much of their time collecting garbage, unless they may use more memory.
 $(VERIFYING): export GOGC ?= 400
@@ -38,16 +38,17 @@ LONG_PACKAGES = $(sort $(dir $(shell grep -rlwE --include='*_test.go' '^func $(L
 BROWSER := -tags browser -run InBrowser$$ ./reports ./refserver
 
 # These run many servers in virtual time: too heavy for the race detector, which sees the same code in other tests, such as REAL_TIME.
-VIRTUAL := ./bench ./chaos ./clients/internal/selftest ./conformance/selftest ./conformance/specs ./conformance/suites/... \
-	./conformance/internal/sweep ./internal/description/readback ./internal/test/compat/... ./internal/test/matrix/... ./refserver/internal/replay
+VIRTUAL := ./bench ./chaos ./clients/internal/selftest ./conformance/selftest ./conformance/specs ./conformance/internal/suites/... \
+	./conformance/internal/sweep ./operations/readback ./internal/test/matrix/... ./refserver/internal/replay ./upgrade/watch
 # These start no goroutines.
 SEQUENTIAL := ./bench/audit ./bench/compare ./bench/history ./bench/internal/threshold ./bench/merge ./bench/plan ./bench/report \
-	./bench/result ./bench/scenario ./chaos/history ./chaos/invariant ./chaos/scenario ./chaos/timeline ./clients/adapters/results \
-	./cmd/nacos-tck/internal/bench/benchdiff ./conformance/internal/explore/view ./conformance/match ./conformance/requirements ./docs \
-	./conformance/internal/sweep/judge ./internal/description/testcase ./internal/gate/... \
-	./doctor/internal/app/... ./doctor/internal/libraries ./doctor/internal/model ./internal/checkid ./internal/members/javahash \
-	./internal/launch/archive ./internal/mutants ./internal/redact ./internal/release ./internal/spring ./internal/plaintext/suggest \
-	./internal/test/architecture ./internal/upgrade/plan ./internal/upgrade/runbook ./internal/yamlfile ./refserver/behaviour/... \
+	./bench/result ./bench/scenario ./chaos/history ./chaos/invariant ./chaos/scenario ./chaos/internal/timeline ./clients/adapters/results \
+	./cmd/nacos-tck/internal/bench/benchdiff ./conformance/internal/explore/view ./conformance/internal/match ./conformance/requirements ./docs \
+	./conformance/internal/sweep/judge ./operations/testcase ./operations/baseline ./operations/compare ./operations/routes/... \
+	./reports/changes ./conformance/engine/suspect ./internal/lists \
+	./doctor/internal/app/... ./doctor/internal/libraries ./doctor/internal/model ./reports/checkid ./internal/javahash \
+	./fixtures/launch/archive ./refserver/mutants ./internal/redact ./internal/release ./internal/spring ./internal/plaintext/suggest \
+	./internal/test/architecture ./upgrade/plan ./upgrade/runbook ./internal/yamlfile ./refserver/behaviour/... \
 	./refserver/internal/httpapi/jackson ./refserver/internal/java ./refserver/internal/paramcheck ./refserver/internal/table ./wire/api
 # The official Go client replaces its connection without a lock.
 RACY := ./fixtures/nacossdk

@@ -19,7 +19,7 @@ bench-client: ## Measure what the load generator costs: for a request next to wr
 bench-growth: ## Measure how the cost of the reference server and of snapshots grows with ten times the data
 	set -o pipefail; { \
 		$(GO) test -run '^$$' -bench Growth -benchtime 5x -timeout 30m ./bench/cost && \
-		$(GO) test -run '^$$' -bench 'Snapshot|Diff|Restore|Inventory' -benchtime 1x ./internal/snapshot; \
+		$(GO) test -run '^$$' -bench 'Snapshot|Diff|Restore|Inventory' -benchtime 1x ./upgrade/snapshot; \
 	} | $(GO) run -C tools ./benchtable
 
 .PHONY: calibrate

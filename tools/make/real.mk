@@ -91,7 +91,7 @@ image: ## Build the container image IMAGE (nacos-tck), whose tag chooses the lin
 		cp Dockerfile "$$context"; \
 		docker build --tag $(IMAGE) --build-arg TAG=$(lastword $(subst :, ,$(notdir $(IMAGE)))) $(if $(BASE),--build-arg BASE=$(BASE)) "$$context"
 	$(if $(findstring :,$(notdir $(IMAGE))),@echo 'not tested: the tests need the default line and so an IMAGE without a tag', \
-		NACOS_TCK_IMAGE=$(IMAGE) $(GO) test -count=1 -tags docker ./fixtures/container ./internal/launch/containers)
+		NACOS_TCK_IMAGE=$(IMAGE) $(GO) test -count=1 -tags docker ./fixtures/container ./fixtures/internal/containers)
 
 CONTEXT ?=
 ENVIRONMENTS ?=

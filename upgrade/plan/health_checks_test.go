@@ -14,7 +14,7 @@ import (
 
 func TestRoutesAreCurrent(t *testing.T) {
 	rows := func(file string) (all [][]string) {
-		content, err := os.ReadFile("../../../" + file)
+		content, err := os.ReadFile("../../" + file)
 		NewWithT(t).Expect(err).To(Succeed())
 		for line := range strings.Lines(string(content)) {
 			all = append(all, strings.Fields(line))
@@ -31,7 +31,7 @@ func TestRoutesAreCurrent(t *testing.T) {
 	}
 
 	var table []byte
-	for _, row := range rows("internal/description/operations/http-routes.txt") {
+	for _, row := range rows("operations/descriptions/http-routes.txt") {
 		if row[0] == "GET" && strings.HasPrefix(row[1], "/v") {
 			table = fmt.Appendln(table, row[1], cmp.Or(switches[row[1]], "-"), strings.Join(row[2:], " "))
 		}

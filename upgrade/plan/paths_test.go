@@ -30,13 +30,13 @@ func TestAPlanStopsOnlyAtPathsThatWereTried(t *testing.T) {
 
 const pathsIntroduction = `# Upgrade paths
 
-<!-- Generated from internal/upgrade/plan/paths.yaml by "make generate". -->
+<!-- Generated from upgrade/plan/paths.yaml by "make generate". -->
 
 These upgrades ran on real servers with little data, and the clusters had three nodes. The servers were built from the official tags,
 except for 3.1.0 and 3.2.2, which were [a community build and a build from a public fork](../results/README.md).
 
 *Restarts* shows whether the new nodes were then restarted one by one and all together, and the data was compared again. No path is
-recommended without that. [Rehearse](../upgrade.md#rehearsing) your own path too.
+recommended without that. [Rehearse](../../fixtures/upgradefacts/upgrade.md#rehearsing) your own path too.
 `
 
 func TestThePageOfPathsIsCurrent(t *testing.T) {
@@ -52,7 +52,7 @@ func TestThePageOfPathsIsCurrent(t *testing.T) {
 			}
 		}
 	}
-	golden.Check(t, "../../../docs/reference/upgrade-paths.md", []byte(page))
+	golden.Check(t, "../../docs/reference/upgrade-paths.md", []byte(page))
 }
 
 func pathRow(p triedPath) string {

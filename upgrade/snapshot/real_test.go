@@ -33,7 +33,7 @@ import (
 // The test removes nothing and turns health checks off, so name only servers that you can lose:
 //
 //	NACOS_TCK_STATES=200 NACOS_TCK_RESTORE_PATH='127.0.0.1:8848=root@tcp(127.0.0.1:3306)/old 127.0.0.1:8858=root@tcp(127.0.0.1:3306)/new' \
-//		go test -tags realservers -run OnRealServers ./internal/snapshot
+//		go test -tags realservers -run OnRealServers ./upgrade/snapshot
 //
 // With authentication, also set NACOS_TCK_USER and NACOS_TCK_PASSWORD.
 func TestAnyStateSurvivesOnRealServers(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/test/golden"
 )
 
-const header = `<!-- Generated from conformance/suites/components.yaml. Change that file, then run: make generate -->
+const header = `<!-- Generated from conformance/internal/suites/components.yaml. Change that file, then run: make generate -->
 
 # Components of Nacos
 
@@ -50,7 +50,7 @@ func TestPageOfComponentsIsCurrent(t *testing.T) {
 		}
 		fmt.Fprintf(&page, "| %s | %s | %s |\n", c.Name, strings.Join(links, ", "), c.Rest)
 	}
-	golden.Check(t, "../../docs/reference/components.md", []byte(page.String()))
+	golden.Check(t, "../../../docs/reference/components.md", []byte(page.String()))
 }
 
 // link leads to the page of the area that has the requirement, or whose ids begin so.

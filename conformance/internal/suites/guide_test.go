@@ -8,13 +8,13 @@ import (
 
 // TestGuideShowsTheCode compares the example in docs/writing-checks.md with the files that it shows.
 func TestGuideShowsTheCode(t *testing.T) {
-	guide := read(t, "../../docs/writing-checks.md")
+	guide := read(t, "../../../docs/writing-checks.md")
 	if code := read(t, "heartbeat/v3_beat.go"); !strings.Contains(guide, "```go\n"+code+"```") {
-		t.Error("expected conformance/suites/heartbeat/v3_beat.go in docs/writing-checks.md, found something else")
+		t.Error("expected conformance/internal/suites/heartbeat/v3_beat.go in docs/writing-checks.md, found something else")
 	}
 	_, after, _ := strings.Cut(guide, "```yaml\n")
 	entry, _, _ := strings.Cut(after, "```")
-	if !strings.Contains(read(t, "../requirements/heartbeat.yaml"), entry) {
+	if !strings.Contains(read(t, "../../requirements/heartbeat.yaml"), entry) {
 		t.Error("expected the requirement in docs/writing-checks.md to be in conformance/requirements/heartbeat.yaml")
 	}
 }

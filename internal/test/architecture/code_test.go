@@ -36,7 +36,7 @@ func TestOnlyCommandsAndReportsPrint(t *testing.T) {
 func TestOnlyBehaviourKnowsVersions(t *testing.T) {
 	version := regexp.MustCompile(`^"(1\.4|2\.[0-5]|3\.\d)(\.\d+)?"$`)
 	eachFile(t, func(file string, source *ast.File) {
-		if !strings.HasPrefix(file, "refserver/") || strings.HasPrefix(file, "refserver/behaviour/") || isTest(file) {
+		if !strings.HasPrefix(file, "refserver/") || isIn(file, "refserver/behaviour", "refserver/mutants") || isTest(file) {
 			return
 		}
 		ast.Inspect(source, func(n ast.Node) bool {

@@ -2,33 +2,36 @@ package architecture
 
 import (
 	"go/ast"
-	"os"
 	"path"
 	"slices"
 	"strings"
 	"testing"
 )
 
-// TestImportablePackagesAreListed: what users can import must stay compatible, so no package becomes importable by accident.
-func TestImportablePackagesAreListed(t *testing.T) {
-	text, err := os.ReadFile("importable.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	listed, found := strings.Fields(string(text)), map[string]bool{}
+// forUsers are the packages that only programs of users import from outside their folder.
+var forUsers = []string{"conformance/specs", "fixtures/container"}
+
+// TestPackagesOfOneFolderAreInternal: a reader of the tree sees what a folder offers to the others.
+func TestPackagesOfOneFolderAreInternal(t *testing.T) {
+	importable := map[string]bool{}
+	isUsedOutside := map[string]bool{}
 	eachFile(t, func(file string, source *ast.File) {
-		if source.Name.Name != "main" && !strings.HasSuffix(file, "_test.go") && !strings.Contains("/"+file, "/internal/") {
-			found[path.Dir(file)] = true
+		isLibrary := source.Name.Name != "main" && !strings.HasSuffix(file, "_test.go") && len(source.Decls) > 0
+		if isLibrary && !strings.Contains("/"+file, "/internal/") {
+			importable[path.Dir(file)] = true
+		}
+
+		folder, _, _ := strings.Cut(file, "/")
+		for _, name := range imports(source) {
+			if pkg, isOurs := strings.CutPrefix(name, module+"/"); isOurs && !isIn(pkg, folder) {
+				isUsedOutside[pkg] = true
+			}
 		}
 	})
-	for pkg := range found {
-		if !slices.Contains(listed, pkg) {
-			t.Errorf("%s is a new importable package: make it internal, or add it to importable.txt if a guide imports it", pkg)
-		}
-	}
-	for _, pkg := range listed {
-		if !found[pkg] {
-			t.Errorf("expected the package %s of importable.txt, found none: keep it, with deprecated forwarders", pkg)
+
+	for pkg := range importable {
+		if !isUsedOutside[pkg] && !slices.Contains(forUsers, pkg) {
+			t.Errorf("only its own folder uses %s: make it internal to that folder", pkg)
 		}
 	}
 }

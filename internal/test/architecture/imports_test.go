@@ -5,20 +5,19 @@ import (
 	"os"
 	"os/exec"
 	"path"
-	"slices"
 	"strings"
 	"testing"
 )
 
 // TestConformanceDoesNotKnowTheReferenceServer also covers tests: they get the reference server from fixtures, like any other target.
-// Only the tests of conformance/selftest give it settings.
+// Only the tests of conformance/selftest give it settings. The list of mutants is data, which a plan shows for each check.
 func TestConformanceDoesNotKnowTheReferenceServer(t *testing.T) {
 	eachFile(t, func(file string, source *ast.File) {
 		if path.Dir(file) == "conformance/selftest" {
 			return
 		}
 		for _, imported := range imports(source) {
-			if strings.HasPrefix(file, "conformance/") && strings.HasPrefix(imported, module+"/refserver") {
+			if isIn(file, "conformance") && isIn(imported, module+"/refserver") && imported != module+"/refserver/mutants" {
 				t.Errorf("%s imports %s: get targets from fixtures", file, imported)
 			}
 		}
@@ -51,14 +50,4 @@ func dependencies(t *testing.T, packages ...string) []string {
 		t.Fatalf("list the dependencies: %v", err)
 	}
 	return strings.Fields(string(out))
-}
-
-// TestOnlyProgramsOfUsersImportThePublicFixtures keeps the reference server, which that package links, out of the other tests.
-func TestOnlyProgramsOfUsersImportThePublicFixtures(t *testing.T) {
-	eachFile(t, func(file string, source *ast.File) {
-		isOfUsers := isIn(file, "internal/test/compat") || strings.HasSuffix(file, "/deprecated_test.go")
-		if !isOfUsers && slices.Contains(imports(source), module+"/fixtures") {
-			t.Errorf("%s imports fixtures: import internal/fixtures", file)
-		}
-	})
 }

@@ -18,40 +18,35 @@ type rule struct {
 	from, never, except []string
 }
 
+// tree has the folders of the module from the top to the bottom. The small libraries in internal lie below all of them.
+var tree = []string{
+	"cmd", "upgrade", "chaos", "clients", "doctor", "bench", "conformance", "operations", "fixtures", "refserver", "reports", "wire",
+}
+
 var (
 	// ofServers are the products that test servers. The product clients drives the reference server itself.
 	ofServers = []string{"bench", "chaos", "conformance", "doctor"}
 	products  = append([]string{"clients"}, ofServers...)
-	// serverData describes release lines and states of the reference server, and links none of its code.
-	serverData = []string{"refserver/behaviour", "refserver/seed"}
+	// serverData describes release lines, states and mutants of the reference server, and links none of its code.
+	serverData = []string{"refserver/behaviour", "refserver/mutants", "refserver/seed"}
 	domains    = below("refserver/internal", "accounts", "config", "locks", "naming", "ownedlocks")
 	transports = below("refserver/internal", "grpcapi", "httpapi", "udppush")
 	httpAreas  = below("refserver/internal/httpapi", "authapi", "configapi", "coreapi", "mcpapi", "namingapi")
 )
 
 var rules = slices.Concat(
+	downward(tree),
 	[]rule{
-		{
-			says: "fixtures and internal lie below the products",
-			from: []string{"fixtures", "internal"}, never: products, except: []string{"internal/test"},
-		},
-		{
-			says: "the reference server lies below the code that reaches servers",
-			from: []string{"refserver"}, never: slices.Concat(products, []string{"fixtures", "internal/fixtures", "internal/launch"}),
-		},
-		{
-			says: "reports and wire lie at the bottom",
-			from: []string{"reports", "wire"}, never: slices.Concat(products, []string{"fixtures", "internal/fixtures", "refserver"}),
-		},
+		{says: "the libraries in internal know no product", from: []string{"internal"}, never: tree, except: []string{"internal/test"}},
 		{
 			says: "to the products that test servers, the reference server is one more target",
 			from: ofServers, never: []string{"refserver"}, except: serverData,
 		},
-		{says: "the engine knows nothing about Nacos", from: []string{"conformance/engine"}, never: []string{"fixtures", "internal/fixtures", "wire"}},
+		{says: "the engine knows nothing about Nacos", from: []string{"conformance/engine"}, never: []string{"fixtures", "wire"}},
 		{
 			says:  "the sweep judges its cases without the code that sends them",
 			from:  []string{"conformance/internal/sweep/judge"},
-			never: below("conformance", "client", "internal/sweep/aging", "internal/sweep/send"),
+			never: below("conformance/internal", "client", "sweep/aging", "sweep/send"),
 		},
 		{says: "domains know no transport", from: domains, never: transports},
 	},
@@ -65,6 +60,14 @@ func below(parent string, names ...string) (folders []string) {
 		folders = append(folders, path.Join(parent, name))
 	}
 	return folders
+}
+
+// downward returns the rules that no folder imports a folder above it.
+func downward(folders []string) (all []rule) {
+	for i := range folders {
+		all = append(all, rule{says: "each folder imports only those below it", from: folders[i : i+1], never: folders[:i]})
+	}
+	return all
 }
 
 // independent returns the rules that no folder imports any of the others.
@@ -90,6 +93,14 @@ func TestLayers(t *testing.T) {
 	}
 }
 
+func TestEachFolderHasAPlaceInTheTree(t *testing.T) {
+	for pkg := range readImports(t) {
+		if !isIn(pkg, tree...) && !isIn(pkg, "internal") {
+			t.Errorf("expected %s in a folder of the tree: %v", pkg, tree)
+		}
+	}
+}
+
 func TestRulesSeeIndirectImports(t *testing.T) {
 	r := rule{from: []string{"low"}, never: []string{"high"}, except: []string{"high/data", "low/test"}}
 	imported := graph{"low/a": {"middle"}, "middle": {"high/b"}, "low/b": {"high/data", "higher"}, "low/test": {"high/b"}}
@@ -111,11 +122,11 @@ func TestInternalStaysSmall(t *testing.T) {
 // graph has the packages of this module that each package imports.
 type graph map[string][]string
 
-// readImports reads the files for all systems. It leaves out tests, and the code that only programs of earlier releases use.
+// readImports reads the files for all systems. It leaves out tests.
 func readImports(t *testing.T) graph {
 	imported := graph{}
 	eachFile(t, func(file string, source *ast.File) {
-		if strings.HasSuffix(file, "_test.go") || path.Base(file) == "deprecated.go" {
+		if strings.HasSuffix(file, "_test.go") {
 			return
 		}
 		for _, name := range imports(source) {

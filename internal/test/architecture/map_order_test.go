@@ -19,7 +19,7 @@ import (
 )
 
 // withSymptoms are the packages whose order of steps and of assertions decides which symptom a failure has.
-var withSymptoms = []string{"./conformance/suites/...", "./conformance/match", "./clients/internal/suite/..."}
+var withSymptoms = []string{"./conformance/internal/suites/...", "./conformance/internal/match", "./clients/internal/suite/..."}
 
 // TestNoSymptomDependsOnTheOrderOfAMap: the first assertion that fails is the symptom, and an expectations file excuses only that one.
 func TestNoSymptomDependsOnTheOrderOfAMap(t *testing.T) {

@@ -22,7 +22,7 @@ func TestNoCodeSearchesOurSentences(t *testing.T) {
 	packages := map[string]map[string]*ast.File{}
 	eachFile(t, func(file string, source *ast.File) {
 		// The reference server and its mutants have the texts of Nacos. The operator reads runbooks as a person does.
-		if isTest(file) || path.Base(file) == "earlier.go" || isIn(file, "refserver", "internal/mutants", "internal/test/operator") {
+		if isTest(file) || path.Base(file) == "earlier.go" || isIn(file, "refserver", "internal/test/operator") {
 			return
 		}
 

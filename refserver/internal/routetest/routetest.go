@@ -26,5 +26,5 @@ func Check(t *testing.T, transport string, all []behaviour.Line, routesOf func(b
 	for _, route := range slices.Sorted(maps.Keys(lines)) {
 		list = fmt.Appendf(list, "%s\t%s\n", route, strings.Join(slices.Compact(lines[route]), " "))
 	}
-	golden.Check(t, "../../../internal/description/operations/"+transport+"-routes.txt", list)
+	golden.Check(t, "../../../operations/descriptions/"+transport+"-routes.txt", list)
 }
