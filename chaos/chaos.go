@@ -1,6 +1,9 @@
 // Package chaos tests whether a cluster stays correct when things break. A scenario injects faults while a workload records a
 // history, and invariants evaluate that history. It all runs on the engine of the conformance suites, with their verdicts and
 // reports. An upgrade is one more fault.
+//
+// With a base, base.go runs the failed scenarios on the old build, and stores the symptoms that both builds show as excuses at the end
+// of the event log. No repetition of the new build clears a failure.
 package chaos
 
 import (

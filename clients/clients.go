@@ -2,6 +2,9 @@
 // that docs/adapters.md describes. Reference servers inject faults, and record what the library does.
 //
 //	log, err := clients.Run(ctx, clients.Options{Adapter: clients.Command("python adapter.py")})
+//
+// Adapters have no test logic, so a new check reaches all languages at once. With a base, the results of the old build are a baseline
+// without answers, and confirm.go repeats the suspects by the rules for servers.
 package clients
 
 import (

@@ -1,5 +1,26 @@
 // Package conformance tests whether a server behaves like Nacos. Run runs the scenarios of all suites against the server
 // and evaluates the checks for each requirement of the catalogue.
+//
+// servers.go assigns further servers to scenarios in the same way on every machine, so that a baseline can move between machines.
+//
+// # A run with a baseline
+//
+// Rules that guess what is noise fit only one server, so the old build is the control. The main run only finds suspects:
+//
+//  1. Masks remove what differs in each run, and the answer is compared with the old answer (baseline.File.Changes).
+//  2. A case that differs is sent again to the same server, unless many routes share its change (judge.DecideCompared). What any
+//     attempt has shown becomes a difference in the event log.
+//  3. Each check gets its own verdict, from its requirement or the recordings of Nacos. Differences play no part in that verdict.
+//  4. reports.Assemble applies known failures, the failures of the baseline, cleared suspects and accepted differences. It groups the
+//     remaining findings into entries.
+//  5. The first server gets the failed scenarios again, and missing answers are fetched (confirm.go).
+//  6. A sample of each entry runs on fresh servers of both builds (suspect.List.Next and suspect.Decide).
+//  7. What only a fresh server has cleared runs again after the same earlier requests (suspect.List.NextReplay).
+//  8. Errors under load, and lost ways, become further differences (baseline.File.NewErrors and lostWays).
+//
+// Steps 5 to 8 add their counts to the event log, but not their requests, and repeat step 4 after each round. Their runs are too narrow
+// to find out what many routes share, so both builds get that knowledge from the main run. A run that has lost its server skips them:
+// RunControl then finds out whether the old build crashes too.
 package conformance
 
 import (

@@ -1,6 +1,8 @@
 // Package operations describes the API of Nacos: each operation with its routes, parameters, callers, states and reads. The sweep
 // derives its cases from the files in the folder descriptions, and explore takes from them which APIs have an operation, and
 // the values of parameters.
+//
+// Routes that the reference server lacks are described in descriptions/unrecorded. settings.yaml has the settings that a gate tries.
 package operations
 
 import (

@@ -27,7 +27,7 @@ var impactTitles = map[changes.Impact]string{
 	changes.NoImpact:      "Changes that do not fail the run",
 }
 
-// changes returns the one list that all reports of a run with a baseline show. Package gate makes it from the results of the checks.
+// changes returns the one list that all reports of a run with a baseline show. Package changes makes it from the results of the checks.
 func (r *Run) changes() (entries []entry) {
 	if r.Baseline == nil {
 		return nil

@@ -1,4 +1,8 @@
 // Package operation sends the requests that scenarios name, and checks the answers. Requests are encoded before the load begins.
+//
+// A new request that writes or reads data needs a row in markerKinds.
+//
+// For Capacity in package bench, a Fleet runs the applications and counts the checks of each promise. They use package leangrpc.
 package operation
 
 import (

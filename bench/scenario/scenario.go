@@ -1,4 +1,6 @@
 // Package scenario has the load tests that are built in, and reads those that users write. A scenario is a YAML file.
+//
+// Each built-in test is a file in the folder scenarios.
 package scenario
 
 import (

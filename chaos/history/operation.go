@@ -2,6 +2,11 @@
 // writes before it.
 //
 // All data has the same shape here: a subject, such as a service, has keys with values, such as addresses with weights.
+//
+// So one comparison finds what was missing, outdated or changed, for instances, configurations and accounts alike.
+//
+// A Raft snapshot is a step, but no fault, so no limit and no promise depends on it. A report names a recovery from a snapshot only if
+// the cluster has seen the load (cluster.SnapshotObserver).
 package history
 
 import (

@@ -1,4 +1,8 @@
 // Package invariant has what must hold in every chaos run, as pure functions of its history.
+//
+// Each invariant is a row in invariant.go, and has a mutant in chaos/mutants_test.go. During is the one table of what must work during
+// each fault; a new call there needs its defect in chaos/generated_test.go. A part of the workload has its name in fixtures/parts.go,
+// and its invariants in parts.go.
 package invariant
 
 import (

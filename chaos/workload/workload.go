@@ -1,5 +1,8 @@
 // Package workload runs clients of every generation against a cluster, and records what they write and see as a history. All
 // names begin with a random prefix, and all instances have addresses of this machine.
+//
+// These clients are for what needs a model or a rate: availability, subscribers, health checks, sets without a lost item, and upgrades,
+// across which no answer stays the same. Any other write or read needs only its description for operations/readback.
 package workload
 
 import (

@@ -1,4 +1,6 @@
 // Command nacos-tck tests servers that implement the Nacos protocol, and runs a reference server.
+//
+// Each command is a package below internal, and a line in run.go. The packages cli, exit and help have what commands share.
 package main
 
 import (

@@ -1,5 +1,8 @@
 // Package engine plans, runs and evaluates conformance suites. Scenarios act on a target and record what happens; checks then
 // evaluate the recording. The package does not depend on Nacos.
+//
+// All scenarios run in parallel, because most of their time is waiting. Scenarios that change the whole server run alone afterwards
+// (schedule.go). A crash discards only the recordings that it has spoiled, and their scenarios run again in smaller groups (crash.go).
 package engine
 
 import (

@@ -14,6 +14,9 @@
 //
 // The file specification.yaml lists the rules of the official specification of Nacos, which the requirements cite. The file
 // divergences.yaml lists where the reference server differs from Nacos.
+//
+// Loading the suites fails unless they agree with the catalogue on every check. fixtures/harm and upgrade/plan/rules.yaml name a defect
+// by its id, and get its releases through "make generate".
 package requirements
 
 import (

@@ -1,5 +1,7 @@
 // Package baseline keeps the whole answers of a run, and finds what a later run answers differently. It sends nothing.
 // docs/reference/baseline.md has the rules.
+//
+// A new mask is a row with "since" in masks.go, and has an example in masks_test.go.
 package baseline
 
 import (

@@ -2,6 +2,8 @@
 // change. The entries of the resulting list decide what a run repeats, and package reports renders them.
 //
 // It lies below reports, because a stored event log has only the differences, and must still give its list.
+//
+// explain.go and consequences.go find the differences that follow from others, group.go groups the rest, and title.go words them.
 package changes
 
 import (

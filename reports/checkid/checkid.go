@@ -1,4 +1,6 @@
 // Package checkid knows how the ids of requirements and checks begin, and in which order the checks were added.
+//
+// checks.txt only grows: its length is the version of the catalogue that expectations files record.
 package checkid
 
 import (

@@ -3,6 +3,8 @@
 // A Node has the inputs of one server, from a folder, a Compose file or a Kubernetes manifest. Node.At applies a release to them, and
 // returns a Server with the value of each setting and the five Facts. Reading starts nothing, fetches nothing, and does not use the
 // environment of this process. No error quotes a file, because the files have secrets.
+//
+// The plan, the runbook and the rehearsal read this model, and never the lines of a file.
 package deployment
 
 import (

@@ -1,5 +1,9 @@
 // Package plan describes the upgrade of a deployment from one version of Nacos to another, and lists what is known to break. It only
 // reads. What it knows about versions is in rules.yaml.
+//
+// A rule is a row with its consequence in that file, and a finder in cause.go names each cause and its edit. schema.yaml has the
+// columns of the database, and fixtures/upgradefacts/settings.yaml has the settings. There are no rules about names: package trial
+// writes the data to reference servers.
 package plan
 
 import (

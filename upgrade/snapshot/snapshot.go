@@ -6,6 +6,9 @@
 //   - restore creates what a server lacks of a snapshot.
 //
 // The tests that capture, restore and compare together are in this folder. The package restore also has tables of its own decisions.
+//
+// stored.yaml lists what Nacos stores, and a test compares that table with the official schemas. A new kind of item needs its row in
+// items.go, and its plan in restore/planner.go.
 package snapshot
 
 import (

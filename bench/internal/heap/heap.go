@@ -1,6 +1,9 @@
 // Package heap says which fields hold the objects of a JVM, from a heap dump.
 //
 // A dump can have secrets. This package reads only references and the names of classes and fields, and skips all other values.
+//
+// Counts of objects confirm a leak, and a dump only explains it. So a wrong holder cannot make a wrong verdict. The package has its own
+// reader of HPROF, because the Go libraries are unmaintained, or are parts of larger programs.
 package heap
 
 import (

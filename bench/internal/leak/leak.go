@@ -3,6 +3,8 @@
 // A search has up to three rounds. The first round finds the figures in which the new server has grown more. Only such suspects cause
 // a second round, and then a third round of twice the size, which also finds the cause: from heap dumps the field that holds
 // the objects, and otherwise from a reading after each kind of items.
+//
+// The kinds of items come from itemTypes in operations/descriptions. Only a client that misbehaves needs a row in traffic/kinds.go.
 package leak
 
 import (

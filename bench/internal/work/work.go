@@ -1,5 +1,7 @@
 // Package work counts what a server does for the requests of a load test. Its readings belong before and after a test or a turn, so that
 // they disturb no latency and no CPU time.
+//
+// A new count needs a WorkKind in bench/result, its reading here, and a row in bench/compare/work_noise.go.
 package work
 
 import (

@@ -1,8 +1,14 @@
 // Package sweep sends a fixed list of cases to every route of a server, and compares the answers with those of an official release, or
 // with those of a baseline. The cases are derived from the description of the API; docs/reference/sweep.md has the rules.
 //
-// This package assembles the scenarios and checks. Below it, testcase makes the cases, send sends them, aging lets data age, view
-// reduces the answers, and judge decides.
+// This package assembles the scenarios and checks. operations/testcase makes the cases, send sends them, aging lets data age,
+// operations/view reduces the answers, and judge decides.
+//
+// A recording is compared loosely, to be fair to other implementations. A baseline comes from the same server, so its answers are
+// compared whole, and a case needs no recording.
+//
+// For the classes of inputs, operations/classes.go generates the values and testcase/inputs.go the cases. send/inputs.go reads them
+// back around one shared restart.
 package sweep
 
 import (

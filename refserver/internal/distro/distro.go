@@ -1,5 +1,7 @@
 // Package distro shares ephemeral instances between the members of a cluster, as Nacos does with its Distro protocol: each member has
 // all instances, and one member is responsible for each of them.
+//
+// A single server is responsible for all instances, and sends nothing.
 package distro
 
 import (

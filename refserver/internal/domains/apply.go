@@ -1,5 +1,8 @@
 // Package domains applies seeds to the domains of a server, which are naming, configurations and accounts, and collects the state
 // as a seed.
+//
+// A new kind of item needs a field in package seed, a step in apply.go, the code that collects it, and an example in
+// docs/seed/data.yaml.
 package domains
 
 import (

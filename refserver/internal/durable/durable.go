@@ -1,5 +1,10 @@
 // Package durable is the interface between the domains of a server and the storage that keeps their state over
 // restarts. A write is an entry with changes: a log stores it and then applies it to the domain.
+//
+// An operation validates its input, appends a change, and returns when the change is stored and applied. Applying a change cannot fail,
+// so the same changes give the same state everywhere. Package store keeps them in a bbolt file, and package raftlog replicates them.
+//
+// New durable state needs a kind of change in its domain, its place in store/change.go, and a commit where it is written.
 package durable
 
 import "time"

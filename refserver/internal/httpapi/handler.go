@@ -1,5 +1,18 @@
 // Package httpapi serves the HTTP API on the main port and on the port of a separate console. Its subpackages have the routes;
 // this package runs the filters before them.
+//
+// A request takes these steps, and the same holds for package grpcapi:
+//
+//  1. The filters of the release line run in their order: server status, closed APIs, authentication.
+//  2. A handler of one area, such as namingapi, reads the parameters and calls one operation of a domain.
+//  3. The domain changes its state under a lock, and schedules what follows: beat checks, health checks, pushes.
+//  4. The transport writes the result or the error as the release line does.
+//
+// Domains know no transport. Transports, and the areas of this package, do not know each other.
+//
+// A new route needs a handler and a row in the package of its area, its permission in authapi/permissions.txt, its rule in
+// compat_routes.txt, and an operation or an omission in operations/descriptions. If clients use it, it also needs a reader in
+// actions.go.
 package httpapi
 
 import (

@@ -59,4 +59,6 @@
 //
 // The comparison leaves out values that differ between two runs, such as times and ids. It compares the times of steps that have
 // a tolerance (tol) or say timed: true.
+//
+// Any other difference fails unless conformance/requirements/divergences.yaml declares it.
 package replay

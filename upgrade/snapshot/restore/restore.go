@@ -1,4 +1,7 @@
 // Package restore creates the durable items of a snapshot that a server lacks.
+//
+// Before the first write, backup.go saves what a plan overwrites or deletes. The backup is a snapshot, so the same planner and guards
+// put it back. expiring.go records the settings that servers drop: a cutover reads that list, and no catch-up does.
 package restore
 
 import (

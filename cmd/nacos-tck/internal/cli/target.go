@@ -1,4 +1,7 @@
 // Package cli has what several commands share: the flags for targets, selections and results, and their output.
+//
+// A new kind of target needs a field of target.Spec, a row in fixtures/target/kind.go, its settings in check.go there, a launcher in
+// fixtures, and its flags here.
 package cli
 
 import (

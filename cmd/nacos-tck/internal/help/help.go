@@ -1,4 +1,6 @@
 // Package help lays out the help texts of commands, and explains wrong flags and arguments.
+//
+// A command defines its flags with AddFlags. Its page has at most 70 lines.
 package help
 
 import (

@@ -1,4 +1,6 @@
 // Package report is the command "report": it evaluates and compares the files of earlier runs.
+//
+// A new kind of run needs a row in reports/kind.go, and its evaluation here.
 package report
 
 import (

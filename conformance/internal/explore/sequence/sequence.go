@@ -1,5 +1,7 @@
 // Package sequence generates, shortens and stores sequences of operations. It builds their requests with wire/api, sends nothing,
 // and knows no release of Nacos.
+//
+// A new operation needs its entry in operations/descriptions, a row with its arguments here, and what deletes its data in Call.Undo.
 package sequence
 
 import (

@@ -1,4 +1,6 @@
 // Package aging creates the items of items.yaml, and reads them while the background jobs of a server work on them.
+//
+// A new item needs its mutants in refserver/mutants/jobs.go.
 package aging
 
 import (

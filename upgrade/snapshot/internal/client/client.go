@@ -1,4 +1,7 @@
 // Package client sends the requests of snapshots to one node, at a limited rate.
+//
+// Each read returns a Result: found, absent or unknown. A caller gets the value only by saying what becomes of an unknown.
+// internal/test/failing generates the servers that test this.
 package client
 
 import (

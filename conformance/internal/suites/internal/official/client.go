@@ -1,4 +1,7 @@
 // Package official describes the official clients: the requests that each sends, and what it reads of the answers.
+//
+// The same scenarios run for every client, and package reports derives its table of clients from their checks. A new client needs a row
+// in table.go, its name in reports/client_results.go, its variants in compat.yaml, and its mutants in refserver/mutants/clients.go.
 package official
 
 import "github.com/nacos-tck/nacos-tck/wire/api"
