@@ -84,7 +84,11 @@ func TestAdviceInSources(t *testing.T) {
 		"cmd/nacos-tck/internal/serve/":   {"serve"},
 		"cmd/nacos-tck/internal/list/":    {"list", "conformance"},
 		"reports/":                        {"conformance", "chaos", "upgrade"},
-		"fixtures/":                       {"conformance", "chaos"},
+		"fixtures/cluster/":               {"conformance", "chaos"},
+		"fixtures/container/":             {"conformance", "chaos"},
+		"fixtures/embedded/":              {"conformance", "chaos"},
+		"fixtures/target/":                {"conformance", "chaos"},
+		"fixtures/undo/":                  {"conformance", "chaos"},
 	}
 	sources := repository.Files(t, "../..", ".go")
 	for folder, commands := range commandsOf {

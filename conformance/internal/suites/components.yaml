@@ -23,7 +23,7 @@
   requirements: [ops.start-mode, ops.function-mode, naming.operator.ready]
 - name: Consistency
   requirements: [naming.cluster, config.cas-one-winner, lock]
-  rest: "[Chaos runs](../../chaos.md) test it under faults."
+  rest: "[Chaos runs](../chaos.md) test it under faults."
 - name: Storage
   requirements: [config.stored, namespace.stored, config.acknowledged-is-stored, config.database-closed]
   rest: "`--mysql` runs all checks on an external database."
