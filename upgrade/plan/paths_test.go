@@ -36,7 +36,7 @@ These upgrades ran on real servers with little data, and the clusters had three 
 except for 3.1.0 and 3.2.2, which were [a community build and a build from a public fork](../results/README.md).
 
 *Restarts* shows whether the new nodes were then restarted one by one and all together, and the data was compared again. No path is
-recommended without that. [Rehearse](../../fixtures/upgradefacts/upgrade.md#rehearsing) your own path too.
+recommended without that. [Rehearse](../upgrade.md#rehearsing) your own path too.
 `
 
 func TestThePageOfPathsIsCurrent(t *testing.T) {

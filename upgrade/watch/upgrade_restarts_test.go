@@ -19,6 +19,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/upgrade/watch"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -64,6 +65,7 @@ func (c *rehearsed) rehearse(t *testing.T, servers inprocess.Options) (run *repo
 		defer c.Close()
 
 		o := chaos.Options{Cluster: c, Period: chaos.ExplorePeriod, Wait: time.Minute, Path: []cluster.UpgradeStep{{Version: servers.Upgrade}}}
+		o.Watcher = watch.Watcher{}
 		if c.then != "" {
 			o.Path = append(o.Path, cluster.UpgradeStep{Version: c.then, Rollback: c.then == servers.Line})
 		}

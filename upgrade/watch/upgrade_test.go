@@ -18,6 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/upgrade/watch"
 	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )
 
@@ -69,7 +70,7 @@ func TestUpgrade(t *testing.T) {
 				d.target = &fixtures.Target{
 					HTTP: d.server.Addr(), GRPC: d.server.GRPCAddr(), ContextPath: "/nacos", Version: "2.5.1", Line: "2.5", Dial: d.network.Dial, Undo: undo.NewLog(c.name),
 				}
-				o := chaos.Options{Scenarios: []scenario.Scenario{scenario.Upgrade(false)}, Cluster: d, Period: time.Second}
+				o := chaos.Options{Scenarios: []scenario.Scenario{scenario.Upgrade(false)}, Watcher: watch.Watcher{}, Cluster: d, Period: time.Second}
 				o.Tiers, o.Upgrade = []string{"core", "complete"}, func(context.Context, func(int) bool) error { return c.upgrade(d, interrupt) }
 				run, err := chaos.Run(ctx, o)
 				if err != nil {
@@ -99,7 +100,7 @@ func TestAnUpgradeFrom1xWritesNoPersistentInstancesUnlessAsked(t *testing.T) {
 			d.target = &fixtures.Target{HTTP: d.server.Addr(), ContextPath: "/nacos", Version: "1.4.8", Line: "1.4", Dial: d.network.Dial}
 			var writes persistentWrites
 			var before int32
-			o := chaos.Options{Scenarios: []scenario.Scenario{scenario.Upgrade(false)}, Cluster: d, Sink: &writes, PersistentWrites: asked}
+			o := chaos.Options{Scenarios: []scenario.Scenario{scenario.Upgrade(false)}, Watcher: watch.Watcher{}, Cluster: d, Sink: &writes, PersistentWrites: asked}
 			o.Upgrade = func(context.Context, func(int) bool) error {
 				before, d.data = writes.Load(), t.TempDir()
 				return d.replace("2.0")
@@ -118,7 +119,7 @@ func TestPersistentWritesEndBeforeTheWayBackTo1x(t *testing.T) {
 			d.start("2.0")
 			d.target = &fixtures.Target{HTTP: d.server.Addr(), GRPC: d.server.GRPCAddr(), ContextPath: "/nacos", Line: "2.0", Dial: d.network.Dial}
 			var writes persistentWrites
-			o := chaos.Options{Scenarios: []scenario.Scenario{scenario.Upgrade(false)}, Cluster: d, Sink: &writes, To: to}
+			o := chaos.Options{Scenarios: []scenario.Scenario{scenario.Upgrade(false)}, Watcher: watch.Watcher{}, Cluster: d, Sink: &writes, To: to}
 			o.Upgrade = func(context.Context, func(int) bool) error {
 				before := writes.Load()
 				time.Sleep(time.Minute)

@@ -54,7 +54,7 @@ func checkOne(t *testing.T, server fixtures.Source) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if code := reports.Assemble(run).Exit; code != reports.ExitExpected {
+	if code := run.End.Exit; code != reports.ExitExpected {
 		t.Errorf("expected a pass, found the exit code %v", code)
 	}
 }
