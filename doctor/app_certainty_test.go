@@ -121,7 +121,7 @@ func TestWhatTheFilesProve(t *testing.T) {
 		},
 		"GBK": {
 			"2023.0.1.2", "application.yml", located + required + "# \xb5\xd8\xd6\xb7",
-			"app-encoding", ":4: expected UTF-8, found GBK", doctor.Problem,
+			"app-encoding", ":4: expected UTF-8, found other bytes", doctor.Problem,
 		},
 		"a value at an item": {
 			"2.2.9.RELEASE", "bootstrap.yml", located + shared + "[0]: imp.yml\n" + shared + "[0].refresh: true",

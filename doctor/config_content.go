@@ -39,7 +39,7 @@ var stringOrComment = regexp.MustCompile(`("(?:[^"\\]|\\.)*")|//.*|(?s:/\*.*?\*/
 
 // checkJSON accepts comments, as newer releases of Spring Cloud Alibaba do.
 func (x *examination) checkJSON(wanted model.WantedConfig, content string) {
-	content = stringOrComment.ReplaceAllString(strings.TrimPrefix(content, "\ufeff"), "$1")
+	content = stringOrComment.ReplaceAllString(string(inputfile.ToUTF8([]byte(content))), "$1")
 	var value json.RawMessage
 	if err := json.Unmarshal([]byte(content), &value); err != nil {
 		x.addUncertain("config-content", "The configuration is not valid JSON.", wanted.DataID+": "+err.Error(), "Correct it in the console.")
@@ -49,7 +49,7 @@ func (x *examination) checkJSON(wanted model.WantedConfig, content string) {
 // checkYAML reports no problem, because the parser is not that of the application. If that parser fails too, the application does not
 // start, so the result is incomplete.
 func (x *examination) checkYAML(wanted model.WantedConfig, content string) {
-	documents, err := spring.ParseYAML(wanted.DataID, strings.TrimPrefix(content, "\ufeff"))
+	documents, err := spring.ParseYAML(wanted.DataID, string(inputfile.ToUTF8([]byte(content))))
 	isOnlyText := func(p spring.Properties) bool { return p[""] != "" }
 	switch {
 	case errors.Is(err, inputfile.ErrLimit):

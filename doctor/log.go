@@ -3,7 +3,6 @@ package doctor
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"net"
 	"regexp"
 	"slices"
@@ -23,15 +22,7 @@ func readLog(path string) (clientLog, error) {
 	if path == "" {
 		return "", nil
 	}
-	file, err := inputfile.Open(path, 16*inputfile.MiB)
-	if err != nil {
-		return "", fmt.Errorf("log of the client: %w", err)
-	}
-	defer file.Close()
-	text, err := io.ReadAll(inputfile.NewTextReader(file))
-	if err == nil {
-		err = inputfile.CheckText(text)
-	}
+	text, err := inputfile.ReadText(path, 16*inputfile.MiB)
 	if err != nil {
 		return "", fmt.Errorf("log of the client: %w", err)
 	}

@@ -8,10 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
-	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 )
 
 // place has the keys and the indexes that lead to a value of a file.
@@ -221,7 +220,7 @@ func errorOf(name string, content []byte, mistakes []mistake) error {
 	}
 
 	var document yaml.Node
-	text, _ := yamlfile.Text(name, content) // Decode has accepted the file
+	text, _ := inputfile.Text(name, content) // Decode has accepted the file
 	_ = yaml.Unmarshal([]byte(text), &document)
 
 	for i := range mistakes {

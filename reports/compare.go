@@ -31,15 +31,12 @@ func ReadRun(path string) (*Run, error) {
 	if filepath.Ext(path) == filepath.Ext(LogFile) {
 		return readLogAsRun(path)
 	}
-	text, err := inputfile.ReadChecked(path, maxReportSize, inputfile.CheckJSON)
-	if _, unread := errors.AsType[*os.PathError](err); unread {
+	text, err := inputfile.ReadText(path, maxReportSize)
+	if err != nil {
 		return nil, fmt.Errorf("expected the directory or the %s of a run: %w", JSONFile, err)
 	}
 	var run Run
-	if err == nil {
-		err = inputfile.DecodeJSON(text, &run)
-	}
-	if err != nil {
+	if err := inputfile.DecodeJSON(text, &run); err != nil {
 		return nil, fmt.Errorf("%s: expected a %s, found something else: %w", path, JSONFile, err)
 	}
 	if run.Schema != ReportSchema || run.Tool.Name == "" {

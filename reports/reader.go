@@ -47,11 +47,7 @@ func readRecords(in io.Reader, name string, add func(Record, span)) error {
 	lines := bufio.NewReaderSize(inputfile.Limit(in, name, maxLogSize), 64<<10)
 	start, ended := int64(0), false
 	for number := 1; ; number++ {
-		var check inputfile.Check
-		if number == 1 { // a later line that is not JSON may be the end of a crashed run
-			check = inputfile.CheckJSON
-		}
-		line, err := inputfile.ReadLine(lines, maxRecordSize, check)
+		line, err := inputfile.ReadLine(lines, maxRecordSize)
 		last := errors.Is(err, io.EOF)
 		switch {
 		case err != nil && !last:

@@ -96,7 +96,7 @@ func readLines(path string) (runs []*result.Run, err error) {
 	lines := inputfile.NewTextReader(file)
 	atEnd := false
 	for number := 1; !atEnd; number++ {
-		line, err := inputfile.ReadLine(lines, maxFile, inputfile.CheckJSON)
+		line, err := inputfile.ReadLine(lines, maxFile)
 		atEnd = errors.Is(err, io.EOF) // the last line may lack its line break
 		if err != nil && !atEnd {
 			return nil, fmt.Errorf("%s:%d: cannot read the result of a load test: %w", path, number, err)

@@ -89,12 +89,12 @@ func ReadPairs(directory string) (all []*Pair, err error) {
 }
 
 func readPairs(path string) (all []*Pair, err error) {
-	content, err := inputfile.Read(path, maxFile)
+	content, err := inputfile.ReadText(path, maxFile)
 	if err != nil {
 		return nil, err
 	}
 
-	lines := json.NewDecoder(inputfile.NewTextReader(bytes.NewReader(content)))
+	lines := json.NewDecoder(bytes.NewReader(content))
 	for {
 		var line json.RawMessage
 		if err := lines.Decode(&line); errors.Is(err, io.EOF) {

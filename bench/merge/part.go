@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/nacos-tck/nacos-tck/bench/internal/histogramlog"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
@@ -31,19 +30,14 @@ func Read(resultFile, histograms string) (Part, error) {
 	if err != nil {
 		return Part{}, err
 	}
-	log, err := inputfile.ReadChecked(histograms, maxLog, func(prefix []byte) error {
-		if _, err := io.Copy(io.Discard, histogramlog.Limit(bytes.NewReader(prefix))); err != nil {
-			return fmt.Errorf("%s: %w", histograms, err)
-		}
-		return nil
-	})
+	log, err := inputfile.ReadText(histograms, maxLog)
 	return Part{run, string(log)}, err
 }
 
 // WriteLine writes the part as one line of JSON, for machines from which only a log comes back.
 func (p Part) WriteLine(w io.Writer) error { return json.NewEncoder(w).Encode(p) }
 
-// ReadLog reads the lines of WriteLine in a file, and ignores all others. The file can be in UTF-8 or UTF-16.
+// ReadLog reads the lines of WriteLine in a file, and ignores all others. The file can be in UTF-8, or in UTF-16 with a byte order mark.
 func ReadLog(path string) (parts []Part, err error) {
 	file, err := inputfile.Open(path, maxLog)
 	if err != nil {
@@ -92,7 +86,7 @@ func skipToResult(log *bufio.Reader, path string) (lines int, err error) {
 }
 
 func readPart(log *bufio.Reader, where string) (Part, error) {
-	line, err := inputfile.ReadLine(log, maxLog, inputfile.CheckJSON)
+	line, err := inputfile.ReadLine(log, maxLog)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return Part{}, fmt.Errorf("%s: cannot read the result: %w", where, err)
 	}

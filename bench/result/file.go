@@ -23,12 +23,7 @@ const maxSize = 4 * inputfile.GiB
 
 // Read reads a file that Write has written.
 func Read(path string) (*Run, error) {
-	b, err := inputfile.ReadChecked(path, maxSize, func(prefix []byte) error {
-		if err := inputfile.CheckJSON(prefix); err != nil {
-			return notAResult(path, err)
-		}
-		return nil
-	})
+	b, err := inputfile.ReadText(path, maxSize)
 	if err != nil {
 		return nil, err
 	}

@@ -303,7 +303,7 @@ func TestBenchReportNamesAFileThatItGetsInPlaceOfADirectory(t *testing.T) {
 	const directory = "../../bench/report/testdata/run"
 
 	for path, says := range map[string]string{
-		writeFile(t, "PK\x03\x04 a result"):        "found a zip archive",
+		writeFile(t, "PK\x03\x04 a result"):        "expected the result of a load test",
 		filepath.Join(directory, bench.ResultFile): ": name " + directory,
 		directory: "",
 	} {

@@ -3,10 +3,13 @@
 package inputfile
 
 import (
+	"bufio"
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
+	"math"
 	"os"
 )
 
@@ -40,53 +43,55 @@ func Size(n int64) string {
 	return fmt.Sprintf("%d bytes", n)
 }
 
-// maxPipe limits input whose size is known only when it has been read.
-const maxPipe = 64 * MiB
+const (
+	// maxPipe limits input whose size is known only when it has been read.
+	maxPipe = 64 * MiB
+	// maxInMemory lowers the largest limits on machines with 32 bits.
+	maxInMemory = math.MaxInt - bytes.MinRead
+)
 
-// Reader fails after its limit, with an error that names the file.
-type Reader struct {
-	from    io.Reader
-	path    string
-	regular bool
-	size    int64 // of a regular file
-	limit   int64
-	read    int64
-	sizeErr error
+// limitReader is an [io.LimitedReader] that fails after its limit, so that a part of a file cannot pass for the whole.
+type limitReader struct {
+	rest     io.LimitedReader // allows one byte more than the limit
+	tooLarge error
 }
 
-// Limit returns a reader of at most limit bytes. For a regular file that is larger, the first read fails.
-func Limit(from io.Reader, path string, limit int64) *Reader {
-	r := &Reader{from: from, path: path}
-	r.setLimit(limit, Exceeded("at most %s", Size(limit)))
-	if file, ok := from.(fs.File); ok {
-		if info, err := file.Stat(); err == nil && info.Mode().IsRegular() {
-			r.regular = true
-			r.size = info.Size()
-		}
-	}
-	return r
-}
-
-func (r *Reader) setLimit(limit int64, err error) {
-	r.limit = limit
-	r.sizeErr = &fs.PathError{Op: "read", Path: r.path, Err: err}
-}
-
-func (r *Reader) Read(p []byte) (int, error) {
-	if max(r.size, r.read) > r.limit {
-		return 0, r.sizeErr
-	}
-	n, err := r.from.Read(p)
-	if r.read += int64(n); r.read > r.limit {
-		return 0, r.sizeErr
+func (r *limitReader) Read(p []byte) (int, error) {
+	n, err := r.rest.Read(p)
+	if r.rest.N == 0 {
+		return 0, r.tooLarge
 	}
 	return n, err
 }
 
+// Limit returns a reader of at most limit bytes. For a regular file that is larger, the first read fails. The error names the file.
+func Limit(from io.Reader, path string, limit int64) io.Reader {
+	return newLimitReader(from, path, limit, Exceeded("at most %s", Size(limit)))
+}
+
+func newLimitReader(from io.Reader, path string, limit int64, cause error) *limitReader {
+	r := &limitReader{io.LimitedReader{R: from, N: limit + 1}, &fs.PathError{Op: "read", Path: path, Err: cause}}
+	if size, _ := regularSize(from); size > limit {
+		r.rest.N = 0
+	}
+	return r
+}
+
+// regularSize returns the size of a regular file, and false for other readers.
+func regularSize(from io.Reader) (int64, bool) {
+	if file, ok := from.(fs.File); ok {
+		if info, err := file.Stat(); err == nil && info.Mode().IsRegular() {
+			return info.Size(), true
+		}
+	}
+	return 0, false
+}
+
 // File is an open file with a limit.
 type File struct {
-	*Reader
+	io.Reader
 	io.Closer
+	size int64 // of a regular file within the limit, otherwise 0
 }
 
 // Open opens a file of at most limit bytes; see [Limit]. A pipe or device is also limited to 64 MiB. Errors name the file.
@@ -95,13 +100,69 @@ func Open(path string, limit int64) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &File{limitFile(file, path, limit), file}, nil
+	return limitFile(file, path, limit), nil
 }
 
-func limitFile(file fs.File, path string, limit int64) *Reader {
-	r := Limit(file, path, limit)
-	if !r.regular && limit > maxPipe {
-		r.setLimit(maxPipe, limitError("expected at most "+Size(maxPipe)+" from a pipe or device, found more: name a regular file"))
+func limitFile(file fs.File, path string, limit int64) *File {
+	size, isRegular := regularSize(file)
+	if !isRegular && limit > maxPipe {
+		cause := limitError("expected at most " + Size(maxPipe) + " from a pipe or device, found more: name a regular file")
+		return &File{Reader: newLimitReader(file, path, maxPipe, cause), Closer: file}
 	}
-	return r
+	if size > limit {
+		size = 0
+	}
+	return &File{Limit(file, path, limit), file, size}
+}
+
+// Read is like [os.ReadFile] for a file of at most limit bytes; see [Open].
+func Read(path string, limit int64) ([]byte, error) {
+	file, err := Open(path, min(limit, maxInMemory))
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	return readAll(file, file.size)
+}
+
+// ReadFS is like [Read] for a file of a file system.
+func ReadFS(from fs.FS, path string, limit int64) ([]byte, error) {
+	opened, err := from.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer opened.Close()
+	file := limitFile(opened, path, limit)
+	return readAll(file, file.size)
+}
+
+// readAll is like [io.ReadAll], and allocates only once for input of the expected size.
+func readAll(from io.Reader, expectedSize int64) ([]byte, error) {
+	content := bytes.NewBuffer(make([]byte, 0, expectedSize+bytes.MinRead))
+	if _, err := content.ReadFrom(from); err != nil {
+		return nil, err
+	}
+	return content.Bytes(), nil
+}
+
+// ReadLine is like [bufio.Reader.ReadSlice] for a line of at most limit bytes: the line has its newline, and is valid until the
+// next read.
+func ReadLine(from *bufio.Reader, limit int64) ([]byte, error) {
+	var blocks [][]byte // joined at the end, so that a line that is refused has not been copied again
+	for size := int64(0); ; {
+		block, err := from.ReadSlice('\n')
+		size += int64(len(block))
+		switch {
+		case size > limit:
+			return nil, Exceeded("a line of at most %s", Size(limit))
+		case errors.Is(err, bufio.ErrBufferFull):
+			blocks = append(blocks, bytes.Clone(block))
+		case err != nil && !errors.Is(err, io.EOF):
+			return nil, err
+		case blocks == nil:
+			return block, err
+		default:
+			return bytes.Join(append(blocks, block), nil), err
+		}
+	}
 }

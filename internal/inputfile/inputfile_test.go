@@ -23,12 +23,6 @@ func TestInputIsWholeOrRefused(t *testing.T) {
 		content = bytes.ReplaceAll(content, []byte("\n"), []byte(" "))
 		os.WriteFile(path, content, 0o644)
 		limit := int64(len(content) - 1 + random.IntN(3))
-		check := func(prefix []byte) error {
-			if !bytes.HasPrefix(content, prefix) {
-				return errors.New("not a prefix")
-			}
-			return nil
-		}
 		expect := func(found []byte, err error) {
 			t.Helper()
 			if fits := int64(len(content)) <= limit; fits != bytes.Equal(found, content) || fits == errors.Is(err, ErrLimit) {
@@ -36,10 +30,9 @@ func TestInputIsWholeOrRefused(t *testing.T) {
 			}
 		}
 		expect(Read(path, limit))
-		expect(ReadChecked(path, limit, check))
 		expect(ReadFS(os.DirFS(filepath.Dir(path)), "f", limit))
-		expect(Limit(bytes.NewReader(content), "pipe", limit).readAll(nil))
-		expect(ReadLine(bufio.NewReader(bytes.NewReader(content)), limit, check))
+		expect(readAll(Limit(bytes.NewReader(content), "pipe", limit), 0))
+		expect(ReadLine(bufio.NewReader(bytes.NewReader(content)), limit))
 	}
 }
 
@@ -57,18 +50,10 @@ func TestEndlessPipe(t *testing.T) {
 	}
 }
 
-func TestCheckJSON(t *testing.T) {
-	valid := []byte(` {"a": [-1.5e3, true, null, "\u00e9订"], "schema": 1}` + "\n")
-	for n := range valid {
-		if err := CheckJSON(valid[:n]); err != nil {
-			t.Errorf("%s: %v", valid[:n], err)
-		}
-	}
-	for prefix, says := range map[string]string{
-		"{\n  oops": "line 2, column 3", "{} {}": "column 4", strings.Repeat("[", 20_000): "depth", strings.Repeat(" ", LongPrefix): "schema",
-	} {
-		if err := CheckJSON([]byte(prefix)); !strings.Contains(fmt.Sprint(err), says) {
-			t.Errorf("%.20q: expected %s, found %v", prefix, says, err)
+func TestDecodeJSONNamesThePlace(t *testing.T) {
+	for text, says := range map[string]string{"{\n  oops": "line 2, column 3", "{} {}": "column 4", strings.Repeat("[", 20_000): "depth"} {
+		if err := DecodeJSON([]byte(text), &struct{}{}); !strings.Contains(fmt.Sprint(err), says) {
+			t.Errorf("%.20q: expected %s, found %v", text, says, err)
 		}
 	}
 }

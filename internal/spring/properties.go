@@ -2,17 +2,17 @@
 package spring
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
 	"github.com/magiconair/properties"
-	"golang.org/x/text/encoding/simplifiedchinese"
+	"golang.org/x/text/encoding/charmap"
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 )
 
 // Properties are values by name, with their placeholders.
@@ -142,14 +142,14 @@ func ReadText(path string) (string, error) {
 	return Decode(path, content)
 }
 
-// Decode returns the text of a file in Unicode, or else in GBK. The path is only for errors.
+// Decode returns the text of a file as PropertyResourceBundle of Java reads it: in UTF-8, or else in ISO 8859-1, in which all bytes
+// are valid. So comments in GBK do no harm. The path is only for errors.
 func Decode(path string, content []byte) (string, error) {
-	text, err := yamlfile.Text(path, content)
-	if err == nil || slices.Contains(content, 0) {
-		return text, err
+	text, err := inputfile.Text(path, content)
+	if errors.Is(err, inputfile.ErrEncoding) {
+		return charmap.ISO8859_1.NewDecoder().String(string(inputfile.ToUTF8(content)))
 	}
-	decoded, err := simplifiedchinese.GBK.NewDecoder().Bytes(content)
-	return string(decoded), err
+	return text, err
 }
 
 // Canonical returns the form in which Spring compares names: in lower case, without hyphens and underscores.

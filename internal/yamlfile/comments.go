@@ -3,12 +3,14 @@ package yamlfile
 import (
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
+
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
 
 // Comments returns the comments of a file that Decode has accepted, each on a separate line.
 func Comments(name string, b []byte) (string, error) {
-	text, err := Text(name, b)
+	text, err := inputfile.Text(name, b)
 	if err != nil {
 		return "", err
 	}

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
@@ -17,14 +17,15 @@ import (
 type decoder struct {
 	*source
 	positions Positions
-	prefix    bool // whether the text is only the start of the file
 	fields    map[reflect.Type]map[string]field
 	mistakes  []mistake
 }
 
 func newDecoder(name, text string) *decoder {
 	return &decoder{
-		source: newSource(name, text), positions: Positions{file: name, lines: map[string]int{}}, fields: map[reflect.Type]map[string]field{},
+		source:    &source{name: name, text: text},
+		positions: Positions{file: name, lines: map[string]int{}},
+		fields:    map[reflect.Type]map[string]field{},
 	}
 }
 
@@ -116,7 +117,7 @@ func (d *decoder) structure(n *yaml.Node, path string, v reflect.Value) {
 		decode(pairs[name].value, join(path, name), v.FieldByIndex(f.index))
 	}
 	for _, name := range namesOf(fields) {
-		if _, given := pairs[name]; !given && !fields[name].optional && !d.prefix {
+		if _, given := pairs[name]; !given && !fields[name].optional {
 			d.addError(n, path, "expected the key %q, found none: add it", name)
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // ReadEmbedded decodes a file that is part of the program, and refuses unknown keys. The files of users need Decode.

@@ -53,19 +53,12 @@ func TestBracketsInTextsAreNoNesting(t *testing.T) {
 	}
 }
 
-func TestOtherFilesAreRefusedByTheirStart(t *testing.T) {
+func TestOtherFilesAreRefused(t *testing.T) {
 	for _, line := range []string{"%d INFO started\n", "%d INFO: started\n", "[%d] started\n", "{\"n\":%d}\n", "- %d\n", "k%d=v\n", "@%d\n"} {
-		err := CheckPrefix("f", []byte(numbered(line, 2000)), &nested{})
+		_, err := Decode("f", []byte(numbered(line, 2000)), &nested{})
 		if err == nil || strings.Count(err.Error(), "\n") > inputfile.MaxMistakes {
 			t.Errorf("%q: expected a limited list of mistakes, found %.200v", line, err)
 		}
-	}
-}
-
-func TestOtherJSONIsRefusedByItsStart(t *testing.T) {
-	err := CheckPrefix("f", []byte(`{"checks":[`+numbered(`{"id":"a, %d"},`, 2000)+`{"id":"a, b`), &nested{})
-	if err == nil || !strings.Contains(err.Error(), `found "checks"`) {
-		t.Errorf("found %v", err)
 	}
 }
 

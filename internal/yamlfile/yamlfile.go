@@ -4,14 +4,12 @@ package yamlfile
 
 import (
 	"cmp"
-	"fmt"
 	"reflect"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
@@ -48,15 +46,9 @@ func (p Positions) Of(path string) string {
 // booleans and numbers. A string field accepts numbers and booleans and keeps their spelling. With the tag list:"commas",
 // it also accepts a list, and joins the items with commas.
 //
-// The error has a line for each mistake, in the order of the file. The tree of a file needs many times its size, so a large file is
-// refused as soon as one of its prefixes has mistakes.
+// The error has a line for each mistake, in the order of the file.
 func Decode(name string, b []byte, into any) (Positions, error) {
-	for n := range inputfile.Prefixes(len(b)) {
-		if err := CheckPrefix(name, b[:n], into); err != nil {
-			return Positions{}, err
-		}
-	}
-	text, err := Text(name, b)
+	text, err := inputfile.Text(name, b)
 	if err != nil {
 		return Positions{}, err
 	}
@@ -85,36 +77,4 @@ func (d *decoder) decodeDocuments(documents []*yaml.Node, v reflect.Value) error
 		all = append(all, d.errorAt(m.line, "%s", m.text))
 	}
 	return inputfile.Join(all)
-}
-
-func (s *source) errorAt(line int, format string, args ...any) error {
-	return fmt.Errorf("%s:%d: %w%s", s.name, line, fmt.Errorf(format, args...), s.hint(line))
-}
-
-// lookalike matches the start of a line up to the value. It includes spaces and colons that only look like those of YAML,
-// because they were copied from a web page or typed with a Chinese keyboard.
-var lookalike = regexp.MustCompile(`^[\s\p{Zs}]*(?:-[\s\p{Zs}]+)*(?:["']?[\w.-]+["']?(?::\p{Zs}|：))?`)
-
-// hint explains a mistake that is caused by invisible differences between characters.
-func (s *source) hint(line int) string {
-	if s.lines == nil {
-		s.lines = strings.Split(s.text, "\n")
-	}
-	if line < 1 || line > len(s.lines) {
-		return ""
-	}
-	start := lookalike.FindString(fmt.Sprintf("%.1000s", s.lines[line-1]))
-	indent := start[:len(start)-len(strings.TrimLeft(start, " \t"))]
-	for _, r := range start {
-		switch {
-		case r == '：':
-			return " (the colon after the key is the full-width one, U+FF1A: type an ASCII colon and a space)"
-		case r > ' ' && strings.ContainsRune("\u00a0\u3000", r) || r >= '\u2000' && r <= '\u200a' || r == '\u202f':
-			return fmt.Sprintf(" (the line has U+%04X in place of a space, which looks like one: type a space)", r)
-		}
-	}
-	if strings.Contains(indent, "\t") {
-		return " (the line is indented by a tab: use spaces)"
-	}
-	return ""
 }

@@ -37,7 +37,6 @@ func TestEncodings(t *testing.T) {
 	for what, file := range map[string]string{
 		"UTF-8": text, "UTF-8 with mark": "\ufeff" + text,
 		"UTF-16 LE": encodeUTF16("\ufeff"+text, true), "UTF-16 BE": encodeUTF16("\ufeff"+text, false),
-		"UTF-16 LE without mark": encodeUTF16(text, true), "UTF-16 BE without mark": encodeUTF16(text, false),
 	} {
 		var s sample
 		if _, err := Decode("f", []byte(file), &s); err != nil || s.Name != "订单服务 😀" || s.Count != 3 {
@@ -63,15 +62,12 @@ func TestMistakes(t *testing.T) {
 		{"", "f:1: expected some of the keys count, items, name, text, texts, found an empty file: add one, or write {} for none"},
 		{"# nothing\n---\n", "f:1: expected some of the keys"},
 		{"name: a\n---\nname: b\n", "f:2: expected one document, found a second one after ---: put it into another file"},
-		{"name: a\ntext: \xb6\xa9\xb5\xa5\n", "f:2: expected UTF-8, found GBK (text: 订单): save the file as UTF-8"},
-		{"name: caf\xe9s\n", "f:1: expected UTF-8, found other bytes: save the file as UTF-8, with binary values as base64"},
-		{"\xff\xfea", "f:1: expected UTF-8, found damaged UTF-16"},
+		{"name: a\ntext: \xb6\xa9\xb5\xa5\n", "f:2: expected UTF-8, found other bytes, such as those of GBK: save the file as UTF-8"},
 		{"name: a\ntext:\n  server:\n    port: 1\n", "f:3: text: expected a text, found keys with values: write | after the key, so that the indented lines below it are the text"},
 		{"name: a\ntext: {b: 1}\n", "put it in quotes if the braces belong to the text, or else write a single value"},
 		{"name: a\ntext: [b]\n", "f:2: text: expected a text, found a list: put it in quotes if the brackets belong to the text, or else write a single value"},
 		{"name: a\ntext:\n- b\n", "f:3: text: expected a text, found a list: write a single value after the key, or | if the lines below it are the text"},
-		{"PK\x03\x04\xff", "f:1: expected a text file, found a zip archive: unpack it, and name the unpacked file"},
-		{"abc\x00\xff", "f:1: expected UTF-8, found binary data: name a text file"},
+		{"abc\x00\xff", "f:1: expected text, found a zero byte"},
 		{"name: a\ntext:\n", `f:2: text: expected a text, found nothing: write it, or "" for an empty one`},
 		{"name: a\ntexts:\n  <<: {a: b}\n", "f:3: texts: expected a key, found << to merge others: write the keys out here"},
 		{"name: a\ncount: 0443\n", "f:2: count: expected a whole number without a leading 0, found 0443"},

@@ -31,13 +31,8 @@ type configEntry struct {
 
 // Read reads a seed from a file, and contents from files in the same directory or below. The error has a line for each mistake.
 func Read(file string) (Seed, error) {
-	text, err := inputfile.ReadChecked(file, maxSeed, func(prefix []byte) error {
-		if len(prefix) > inputfile.MiB {
-			return nil // it is a seed; Parse checks the longer prefixes
-		}
-		return yamlfile.CheckPrefix(file, prefix, &document{})
-	})
-	// The errors for the size and the kind of a file have their own advice.
+	text, err := inputfile.Read(file, maxSeed)
+	// The error for the size of a file has its own advice.
 	if _, isOfSystem := errors.AsType[syscall.Errno](err); isOfSystem {
 		return Seed{}, fmt.Errorf("expected a seed that can be read: %w: correct the name", err)
 	} else if err != nil {

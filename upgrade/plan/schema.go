@@ -36,18 +36,9 @@ var (
 // ReadSchema reads the tables that a file creates and alters, in small letters and without quotes and comments.
 func ReadSchema(path string) (map[string]string, error) {
 	const expected = "expected CREATE TABLE config_info, as in the output of mysqldump --no-data"
-	dump, err := inputfile.ReadChecked(path, maxDump, func(prefix []byte) error {
-		if len(prefix) == inputfile.LongPrefix && len(tablesOf(prefix)) == 0 {
-			return fmt.Errorf("%s: %s; found no table in the first %s", path, expected, inputfile.Size(inputfile.LongPrefix))
-		}
-		return nil
-	})
+	dump, err := inputfile.ReadText(path, maxDump)
 	if err != nil {
 		return nil, err
-	}
-
-	if decoder := inputfile.UTF16(dump); decoder != nil {
-		dump, _ = decoder.Bytes(dump) // it replaces damaged characters
 	}
 
 	tables, databases := readDump(dump)
@@ -100,10 +91,6 @@ func tablesOf(dump []byte) map[string]string {
 // readDump chooses the tables of the last database that has config_info, or else of the last database with tables.
 // It also returns the tables of each database that the dump names.
 func readDump(dump []byte) (chosen map[string]string, databases map[string]map[string]string) {
-	if decoder := inputfile.UTF16(dump); decoder != nil {
-		dump, _ = decoder.Bytes(dump) // it replaces damaged characters
-	}
-
 	current := map[string]string{}
 	chosen = current
 	databases = map[string]map[string]string{}

@@ -33,7 +33,7 @@ func Limit(from io.Reader) io.Reader { return &reader{lines: bufio.NewReader(fro
 
 func (r *reader) Read(p []byte) (int, error) {
 	for len(r.line) == 0 && r.err == nil {
-		r.line, r.err = inputfile.ReadLine(r.lines, maxLine, nil)
+		r.line, r.err = inputfile.ReadLine(r.lines, maxLine)
 		if !bytes.Contains(r.line, []byte(",HIST")) { // the start of every encoded histogram
 			r.otherText += len(r.line)
 			r.line = nil

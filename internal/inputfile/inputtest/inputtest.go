@@ -12,12 +12,13 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
 
-// RefusesJunk expects a short error and little use of memory for large files with this name. It must not run in parallel.
+// RefusesJunk expects a short error and little use of memory for files with this name: for junk, and for a file above all limits.
+// It must not run in parallel.
 func RefusesJunk(t *testing.T, name string, read func(path string) error) {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), name)
 	for _, part := range []string{"\x00", "12:00:00 INFO: started\n", `{"items":[`} {
-		for _, size := range []int64{3 * inputfile.MiB, inputfile.GiB} {
+		for _, size := range []int64{3 * inputfile.MiB, 65 * inputfile.GiB} {
 			start := []byte(strings.Repeat(part, inputfile.MiB/len(part)))
 			if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, start, 0o644), os.Truncate(path, size)); err != nil {
 				t.Fatal(err)

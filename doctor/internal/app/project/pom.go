@@ -67,15 +67,11 @@ type profile struct {
 
 func readPOM(dir string) (*pom, error) {
 	path := filepath.Join(dir, pomFile)
-	content, err := inputfile.Read(path, inputfile.MiB)
+	content, err := inputfile.ReadText(path, inputfile.MiB)
 	if err != nil {
 		return nil, err
 	}
 	p := &pom{dir: dir, usesDefaultDelimiters: bytes.Contains(content, []byte("<useDefaultDelimiters>true"))}
-	// Names and versions are ASCII, so comments in an encoding that the file does not declare need not end the reading.
-	if !bytes.Contains(bytes.ToUpper(content[:min(len(content), 60)]), []byte(`ENCODING="GB`)) {
-		content = bytes.ToValidUTF8(content, []byte("?"))
-	}
 	decoder := xml.NewDecoder(bytes.NewReader(content))
 	decoder.CharsetReader = charset.NewReaderLabel
 	decoder.Entity = xml.HTMLEntity

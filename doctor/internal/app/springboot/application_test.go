@@ -95,7 +95,9 @@ func TestWhichValueWins(t *testing.T) {
 		"another platform": {files: texts{"application.yml": onKubernetes}, want: "1"},
 		"this platform":    {files: texts{"application.yml": onKubernetes}, variables: texts{"KUBERNETES_SERVICE_HOST": "h"}, want: "2"},
 		"a pasted hyphen":  {files: texts{"application.yml": "a\u2010b: 1"}, want: "1"},
-		"GBK":              {files: texts{"application.yml": "a-b: \xb5\xd8\xd6\xb7"}, want: "地址"},
+		"GBK":              {files: texts{"application.yml": "# \xb5\xd8\x85\x40\na-b: 1"}, want: "1"},
+		"a comment in GBK": {files: texts{"application.properties": "# \xb5\xd8\x85\x5c\r\na-b=1\r\n"}, want: "1"},
+		"ISO 8859-1":       {files: texts{"application.properties": "a-b=caf\xe9"}, want: "café"},
 		"a file alone":     {files: texts{"application.yml": "a-b: 1", "orders.yml": "\ufeffa-b: 2"}, path: "orders.yml", want: "2"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -1,18 +1,15 @@
 package springboot
 
 import (
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/spring"
-	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 )
 
 // extensions end with the one that wins.
@@ -124,20 +121,10 @@ func (a *Application) readDocuments(path string) ([]spring.Properties, error) {
 	if extension == ".properties" { // Spring reads them as ISO 8859-1, in which all bytes are valid
 		return parsePropertyDocuments(path, text)
 	}
-	if !utf8.Valid(content) && inputfile.UTF16(content) == nil {
-		a.EncodingErrors = append(a.EncodingErrors, encodingError(path, content))
+	if _, err := inputfile.Text(path, content); err != nil {
+		a.EncodingErrors = append(a.EncodingErrors, err)
 	}
 	return spring.ParseYAMLWithConversions(path, text, a.converted)
-}
-
-// encodingError names the first line that is not UTF-8, without its text, which may be a secret.
-func encodingError(path string, content []byte) error {
-	line := 1 + slices.IndexFunc(strings.Split(string(content), "\n"), func(text string) bool { return !utf8.ValidString(text) })
-	encoding := "another encoding"
-	if _, err := yamlfile.Text(path, content); errors.Is(err, yamlfile.ErrGBK) {
-		encoding = "GBK"
-	}
-	return fmt.Errorf("%s:%d: expected UTF-8, found %s", path, line, encoding)
 }
 
 func parsePropertyDocuments(path, text string) ([]spring.Properties, error) {

@@ -73,7 +73,7 @@ func readToAdd(path string) (add func(directory, commit string) (string, error),
 		return func(directory, commit string) (string, error) { return history.Add(directory, run, commit) }, err
 	}
 
-	content, err := inputfile.Read(file, largestPair)
+	content, err := inputfile.ReadText(file, largestPair)
 	if err != nil {
 		return nil, exit.With(reports.ExitUsage, err)
 	}
