@@ -10,8 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/goccy/go-yaml"
-
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
@@ -59,7 +57,7 @@ func Find(name string) ([]Scenario, error) {
 }
 
 // File returns the content of a file with the scenario.
-func (s Scenario) File() ([]byte, error) { return yaml.Marshal(file{[]Scenario{s}}) }
+func (s Scenario) File() ([]byte, error) { return yamlfile.Marshal(file{[]Scenario{s}}) }
 
 var validName = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
 

@@ -222,7 +222,7 @@ func TestTierAndDefects(t *testing.T) {
 func TestLoadReportsMistakes(t *testing.T) {
 	valid := file("    expected: a {window}\n    window: soon\n")
 	for _, test := range []struct{ name, from, to, want string }{
-		{"unknown key", "sources:", "colour: red\n    sources:", "x.yaml: yaml: unmarshal errors:\n  line 9: field colour not found"},
+		{"unknown key", "sources:", "colour: red\n    sources:", "x.yaml: yaml: construct errors: line 9: field colour not found"},
 		{"area", "area: x", "area: y", `x.yaml: area: expected "x", the name of the file, found "y"`},
 		{"id", "x.one", "y.one", `x.yaml: y.one: id: expected one that starts with "x.", found "y.one"`},
 		{"id twice", "requirements:", "requirements:\n  - {id: x.one, description: It may, sources: [s], expected: e}", "x.yaml: x.one: id: expected a new one, found it twice"},

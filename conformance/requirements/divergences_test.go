@@ -5,8 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/goccy/go-yaml"
 	"github.com/onsi/gomega"
+	"go.yaml.in/yaml/v4"
 
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )

@@ -56,3 +56,13 @@ func restoreControls(nodes []*yaml.Node, restore *strings.Replacer) {
 		restoreControls(n.Content, restore)
 	}
 }
+
+// quoteControls makes the library escape all control characters. Otherwise it writes U+2028 and U+2029 as line breaks.
+func quoteControls(n *yaml.Node) {
+	if strings.ContainsFunc(n.Value, isControl) {
+		n.Style = yaml.DoubleQuotedStyle
+	}
+	for _, child := range n.Content {
+		quoteControls(child)
+	}
+}

@@ -139,3 +139,27 @@ func TestControlCharactersStayAsTheyAre(t *testing.T) {
 		}
 	}
 }
+
+func TestMarshaledTextsComeBack(t *testing.T) {
+	random := rand.New(rand.NewPCG(7, 8))
+	pieces := []string{
+		"a", "b c", " ", "\t", "\n", "\r\n", "\r", "\x00", "\x1b", "\x7f", "\u0085", "\u00a0", "\u2028", "\u2029", "\ufeff", "\ufffe", "😀", "订", "\xff",
+		"?", ":", "#", `"`, "'", `\`, "-", "[", "{", ",", "*", "null", "1", "<<", "---",
+	}
+	for range 5000 {
+		var text string
+		for range 1 + random.IntN(4) {
+			text += pieces[random.IntN(len(pieces))]
+		}
+		expected := nested{T: text, S: []nested{{T: text, L: []string{text}}}, M: map[string]string{"k": text}}
+		file, err := Marshal(expected)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		var found nested
+		if _, err := Decode("f", file, &found); err != nil || !reflect.DeepEqual(found, expected) {
+			t.Errorf("%+q: found %+q in %+q, %v", text, found.T, file, err)
+		}
+	}
+}

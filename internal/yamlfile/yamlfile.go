@@ -78,3 +78,13 @@ func (d *decoder) decodeDocuments(documents []*yaml.Node, v reflect.Value) error
 	}
 	return inputfile.Join(all)
 }
+
+// Marshal returns a file that [Decode] reads as the same value.
+func Marshal(value any) ([]byte, error) {
+	var root yaml.Node
+	if err := root.Encode(value); err != nil {
+		return nil, err
+	}
+	quoteControls(&root)
+	return yaml.Dump(&root, yaml.WithIndent(2), yaml.WithCompactSeqIndent(false), yaml.WithLineWidth(-1), yaml.WithQuotePreference(yaml.QuoteDouble))
+}

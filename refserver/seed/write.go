@@ -14,8 +14,8 @@ import (
 	"unicode/utf8"
 )
 
-// Write writes a seed as YAML that Parse reads as the same seed. It does not use the encoder of the YAML library, which loses
-// some carriage returns, tabs and trailing spaces.
+// Write writes a seed as YAML that Parse reads as the same seed. It does not use the encoder of the YAML library, which builds a tree
+// of the whole seed in memory, and whose choice of styles can change with its version.
 func (s Seed) Write(out io.Writer) error {
 	w := &writer{Writer: bufio.NewWriter(out), keys: map[reflect.Type][]key{}}
 	if s.IsZero() && s.Snapshot == nil {

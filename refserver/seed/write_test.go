@@ -58,6 +58,16 @@ func TestOddTextsComeBack(t *testing.T) {
 	}
 }
 
+// TestLongKeysComeBack: YAML allows parsers to refuse keys of over 1,024 characters, but servers have such keys.
+func TestLongKeysComeBack(t *testing.T) {
+	for _, part := range []string{"k", "订", "\x01", "\xff"} {
+		for _, count := range []int{1025, 200_000} {
+			key := strings.Repeat(part, count)
+			roundTrip(t, Seed{Services: []Service{{Name: "s", Metadata: map[string]string{key: "a", key + "k": "b\nc\n"}}}})
+		}
+	}
+}
+
 // TestRandomTextsComeBack joins odd texts at random.
 func TestRandomTextsComeBack(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))

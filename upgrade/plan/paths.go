@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/goccy/go-yaml"
+	"go.yaml.in/yaml/v4"
 )
 
 //go:embed paths.yaml
@@ -24,7 +24,7 @@ type triedPath struct {
 }
 
 var triedPaths = sync.OnceValue(func() (all []triedPath) {
-	if err := yaml.UnmarshalWithOptions(pathsYAML, &all, yaml.Strict()); err != nil {
+	if err := yaml.Load(pathsYAML, &all, yaml.WithKnownFields()); err != nil {
 		panic(err) // the file is part of the program
 	}
 	return all

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/goccy/go-yaml"
+	"go.yaml.in/yaml/v4"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/upgradefacts"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
@@ -40,8 +40,7 @@ type rule struct {
 }
 
 var known = sync.OnceValue(func() (k knowledge) {
-	// The library takes a key that overrides a merged one for a duplicate.
-	if err := yaml.UnmarshalWithOptions(rulesYAML, &k, yaml.Strict(), yaml.AllowDuplicateMapKey()); err != nil {
+	if err := yaml.Load(rulesYAML, &k, yaml.WithKnownFields()); err != nil {
 		panic(err) // the file is part of the program
 	}
 	return k

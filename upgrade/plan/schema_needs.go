@@ -9,7 +9,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/goccy/go-yaml"
+	"go.yaml.in/yaml/v4"
 )
 
 //go:embed schema.yaml
@@ -24,7 +24,7 @@ type schemaRow struct {
 }
 
 var schemaRows = sync.OnceValue(func() (rows []schemaRow) {
-	if err := yaml.UnmarshalWithOptions(schemaYAML, &rows, yaml.Strict()); err != nil {
+	if err := yaml.Load(schemaYAML, &rows, yaml.WithKnownFields()); err != nil {
 		panic(err) // the file is part of the program
 	}
 	return rows

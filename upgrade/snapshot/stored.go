@@ -7,7 +7,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/goccy/go-yaml"
+	"go.yaml.in/yaml/v4"
 )
 
 //go:embed stored.yaml
@@ -24,7 +24,7 @@ type storedFields struct {
 const statusUnreadable = "unreadable"
 
 var stored = sync.OnceValue(func() (rows []storedFields) {
-	if err := yaml.UnmarshalWithOptions(storedYAML, &rows, yaml.Strict()); err != nil {
+	if err := yaml.Load(storedYAML, &rows, yaml.WithKnownFields()); err != nil {
 		panic(err) // the file is part of the program
 	}
 	return rows

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/goccy/go-yaml"
+	"go.yaml.in/yaml/v4"
 
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/internal/test/golden"
@@ -35,7 +35,7 @@ func TestPageOfComponentsIsCurrent(t *testing.T) {
 		t.Fatal(err)
 	}
 	var components []component
-	if err := yaml.UnmarshalWithOptions(text, &components, yaml.DisallowUnknownField()); err != nil {
+	if err := yaml.Load(text, &components, yaml.WithKnownFields()); err != nil {
 		t.Fatal(err)
 	}
 	var page strings.Builder

@@ -17,8 +17,12 @@ import (
 func RefusesJunk(t *testing.T, name string, read func(path string) error) {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), name)
+	sizes := []int64{3 * inputfile.MiB}
+	if runtime.GOOS != "windows" { // there, the empty part of a file takes space on the disk
+		sizes = append(sizes, 65*inputfile.GiB)
+	}
 	for _, part := range []string{"\x00", "12:00:00 INFO: started\n", `{"items":[`} {
-		for _, size := range []int64{3 * inputfile.MiB, 65 * inputfile.GiB} {
+		for _, size := range sizes {
 			start := []byte(strings.Repeat(part, inputfile.MiB/len(part)))
 			if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, start, 0o644), os.Truncate(path, size)); err != nil {
 				t.Fatal(err)

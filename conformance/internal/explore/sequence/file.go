@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/goccy/go-yaml"
-
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 )
@@ -22,7 +20,7 @@ type file struct {
 
 // Marshal returns the content of a file for Load.
 func (q Sequence) Marshal(about string) []byte {
-	text, _ := yaml.MarshalWithOptions(file{About: about, Steps: q}, yaml.IndentSequence(true)) // texts always encode
+	text, _ := yamlfile.Marshal(file{About: about, Steps: q}) // texts always encode
 	return text
 }
 
