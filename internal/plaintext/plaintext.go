@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"al.essio.dev/pkg/shellescape"
 )
 
 // Escape writes invisible and invalid characters as Go escapes: control characters, bidirectional marks, invalid UTF-8 and code
@@ -63,12 +65,4 @@ func Code(text string) string {
 }
 
 // ShellWord quotes a text so that a shell takes it as one word, even if the text is empty.
-func ShellWord(text string) string {
-	plain := strings.IndexFunc(text, func(r rune) bool {
-		return !strings.ContainsRune("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789@%+=:,./_-", r)
-	}) < 0
-	if plain && text != "" {
-		return text
-	}
-	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
-}
+func ShellWord(text string) string { return shellescape.Quote(text) }

@@ -3,7 +3,7 @@
 package suspect
 
 import (
-	"math"
+	"github.com/aclements/go-moremath/stats"
 
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -101,17 +101,10 @@ func share(f reports.Frequency) float64 { return float64(f.Shown) / float64(max(
 // chanceOfExcess is Fisher's exact test: the probability that the first of two equal builds gets at least so many of all occurrences.
 func chanceOfExcess(first, second reports.Frequency) (chance float64) {
 	shown := first.Shown + second.Shown
-	all := logBinomial(first.Of+second.Of, shown)
+	distribution := stats.HypergeometicDist{N: first.Of + second.Of, K: first.Of, Draws: shown}
 
-	for n := first.Shown; n <= min(shown, first.Of); n++ {
-		chance += math.Exp(logBinomial(first.Of, n) + logBinomial(second.Of, shown-n) - all)
+	for n := first.Shown; n <= shown; n++ {
+		chance += distribution.PMF(float64(n))
 	}
 	return chance
-}
-
-func logBinomial(n, k int) float64 { return logFactorial(n) - logFactorial(k) - logFactorial(n-k) }
-
-func logFactorial(n int) float64 {
-	value, _ := math.Lgamma(float64(n + 1))
-	return value
 }

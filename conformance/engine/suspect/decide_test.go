@@ -4,6 +4,8 @@ import (
 	"math"
 	"testing"
 
+	"github.com/aclements/go-moremath/mathx"
+
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -48,7 +50,7 @@ func TestWhatTheCountsProve(t *testing.T) {
 func chanceOfChanged(e Evidence, sizes []int, newRate, oldRate float64) (chance float64) {
 	size := sizes[0]
 	chanceOf := func(shown int, rate float64) float64 {
-		return math.Exp(logBinomial(size, shown)) * math.Pow(rate, float64(shown)) * math.Pow(1-rate, float64(size-shown))
+		return math.Exp(mathx.Lchoose(size, shown)) * math.Pow(rate, float64(shown)) * math.Pow(1-rate, float64(size-shown))
 	}
 
 	for onNew := range size + 1 {
