@@ -76,6 +76,7 @@ func (d *decoder) list(n *yaml.Node, path string, v reflect.Value) {
 		at := path + "[" + strconv.Itoa(i) + "]"
 		d.positions.lines[at] = item.Line
 		d.decode(item, at, v.Index(i))
+		n.Content[i] = nil // the tree of a large file needs more memory than its values
 	}
 }
 

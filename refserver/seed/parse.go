@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"syscall"
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
@@ -66,6 +67,7 @@ func decode(file string, text []byte, beside fs.FS) (Seed, error) {
 	}
 	s := doc.Seed
 	s.positions = positions
+	s.Configs = slices.Grow(s.Configs, len(doc.Configs))
 	var problems []error
 	for i, entry := range doc.Configs {
 		content, err := entry.content(beside)
