@@ -29,7 +29,7 @@ type reader struct {
 
 // Limit returns a reader of the lines with histograms. It fails at a line that is too long, or after too many other lines.
 // Those are left out, because the library would match each against several regular expressions.
-func Limit(from io.Reader) io.Reader { return &reader{lines: bufio.NewReader(from)} }
+func Limit(from io.Reader) io.Reader { return &reader{lines: inputfile.NewTextReader(from)} }
 
 func (r *reader) Read(p []byte) (int, error) {
 	for len(r.line) == 0 && r.err == nil {

@@ -81,3 +81,20 @@ func TestBuildsThatAreNotUnderstoodHaveUnseenParts(t *testing.T) {
 		NewWithT(t).Expect(project.Read(filepath.Join(dir, filepath.Dir(name)), nil).Unseen).To(HaveLen(1), name)
 	}
 }
+
+func TestEncodingsOfMaven(t *testing.T) {
+	const inGBK = "\xb5\xd8\xd6\xb7"
+	g := NewWithT(t)
+	read := func(pom string) project.Build { return project.Read(write(t, map[string]string{"pom.xml": pom}), nil) }
+	withName := func(start, name string) string {
+		return start + "<project><properties><n>" + name + "</n></properties>" +
+			"<build><resources><resource><directory>src/main/resources</directory><filtering>true</filtering></resource></resources></build></project>"
+	}
+
+	for _, pom := range []string{
+		withName("\ufeff", "地址"), withName("<!-- "+inGBK+" -->", "地址"), withName(`<?xml version='1.0' encoding='GBK'?>`, inGBK),
+	} {
+		g.Expect(read(pom).Filter("a.yml", "@n@")).To(Equal("地址"), "%q", pom)
+	}
+	g.Expect(read(withName("", inGBK)).Unseen).To(ConsistOf(ContainSubstring("not UTF-8")))
+}

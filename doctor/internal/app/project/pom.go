@@ -3,6 +3,7 @@ package project
 import (
 	"bytes"
 	"encoding/xml"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -76,7 +77,8 @@ func readPOM(dir string) (*pom, error) {
 	decoder.CharsetReader = charset.NewReaderLabel
 	decoder.Entity = xml.HTMLEntity
 	if err := decoder.Decode(p); err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
+		_, notText := inputfile.Text(path, content)
+		return nil, errors.Join(fmt.Errorf("%s: %w", path, err), notText)
 	}
 	return p, nil
 }
