@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"net"
+	"net/http"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
@@ -25,6 +27,9 @@ func readLog(path string) (clientLog, error) {
 	text, err := inputfile.ReadText(path, 16*inputfile.MiB)
 	if err != nil {
 		return "", fmt.Errorf("log of the client: %w", err)
+	}
+	if strings.HasSuffix(http.DetectContentType(text), "zip") { // it would pass for a log without errors
+		return "", fmt.Errorf("log of the client: %s: expected text, found a compressed file: unpack it", path)
 	}
 	return clientLog(redact.Secrets{}.Hide(string(text))), nil // a pattern could match a part of a secret
 }

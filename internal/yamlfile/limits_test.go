@@ -80,3 +80,14 @@ func BenchmarkDecode(b *testing.B) {
 		}
 	}
 }
+
+func TestADocumentOnOneLongLineIsRefusedAtOnce(t *testing.T) {
+	var into struct {
+		Items []string `yaml:"items"`
+	}
+	text := `{"items": [` + strings.Repeat(`"a",`, MaxSize/4) + `"a"]}`
+
+	if _, err := Decode("f.json", []byte(text), &into); !errors.Is(err, inputfile.ErrLimit) {
+		t.Errorf("expected an error about the limit, found %v", err)
+	}
+}

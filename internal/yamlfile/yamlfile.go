@@ -4,6 +4,7 @@ package yamlfile
 
 import (
 	"cmp"
+	"fmt"
 	"reflect"
 	"slices"
 	"strconv"
@@ -52,6 +53,12 @@ func Decode(name string, b []byte, into any) (Positions, error) {
 	if err != nil {
 		return Positions{}, err
 	}
+
+	// The library needs several hundred times the size of a document that is all on one line, as programs write JSON.
+	if first, _, _ := strings.Cut(text, "\n"); len(first) > MaxSize {
+		return Positions{}, fmt.Errorf("%s:1: %w", name, inputfile.Exceeded("a first line of at most %s", inputfile.Size(MaxSize)))
+	}
+
 	d := newDecoder(name, text)
 	documents, err := d.documents(mostDocuments)
 	if err != nil {

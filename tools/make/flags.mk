@@ -57,7 +57,7 @@ except = $(filter-out $(shell $(GO) list $(1)),$(shell $(GO) list ./...))
 
 # These share no memory, and the race detector makes them up to 20 times slower. Add no package that uses sync.Map or atomic
 # values: its copies of their generic code can replace the instrumented ones, which gives false reports everywhere.
-PURE := golang.org/x/crypto/blowfish github.com/HdrHistogram/hdrhistogram-go compress/flate go.yaml.in/yaml/v3
+PURE := golang.org/x/crypto/blowfish github.com/HdrHistogram/hdrhistogram-go compress/flate go.yaml.in/yaml/v4
 # The race detector crashes when two threads fire timers of one virtual clock: https://go.dev/issue/78156. It finds races with one
 # thread too, because it looks for accesses without synchronization, not for simultaneous ones.
 RACE := -race $(PURE:%=-gcflags=%=-race=false)
