@@ -54,12 +54,12 @@ func TestAStoredBaselineGatesARun(t *testing.T) {
 func TestABaselineInAnotherPlaceGetsAdvice(t *testing.T) {
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "baseline.json.gz")
-	os.WriteFile(file, []byte("\x1f\x8b\x08"), 0o600)
+	os.WriteFile(file, []byte("\x1f\x8b\x08\x00"), 0o600)
 
 	for advice, args := range map[string][]string{
 		"conformance --baseline\n":  {"conformance", "--select=naming.discovery", "--expectations", file},
 		"unpack an archive first\n": {"upgrade", "check", "--from=2.0.4", "--to=2.5.1", "--home", file},
-		"name the unpacked file\n":  {"snapshot", "diff", file, file},
+		"name a file in UTF-8\n":    {"snapshot", "diff", file, file},
 	} {
 		r := run(t, args...)
 		if r.code != reports.ExitUsage || !strings.Contains(r.stderr, advice) {

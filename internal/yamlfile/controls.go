@@ -57,9 +57,10 @@ func restoreControls(nodes []*yaml.Node, restore *strings.Replacer) {
 	}
 }
 
-// quoteControls makes the library escape all control characters. Otherwise it writes U+2028 and U+2029 as line breaks.
+// quoteControls makes the library escape all control characters. Otherwise it writes U+2028 and U+2029 as line breaks. All other quoted
+// texts get double quotes too, as the manual shows them.
 func quoteControls(n *yaml.Node) {
-	if strings.ContainsFunc(n.Value, isControl) {
+	if n.Style == yaml.SingleQuotedStyle || strings.ContainsFunc(n.Value, isControl) {
 		n.Style = yaml.DoubleQuotedStyle
 	}
 	for _, child := range n.Content {
