@@ -1,13 +1,12 @@
 package doctor
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"net"
-	"net/http"
 	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
@@ -28,8 +27,12 @@ func readLog(path string) (clientLog, error) {
 	if err != nil {
 		return "", fmt.Errorf("log of the client: %w", err)
 	}
-	if strings.HasSuffix(http.DetectContentType(text), "zip") { // it would pass for a log without errors
-		return "", fmt.Errorf("log of the client: %s: expected text, found a compressed file: unpack it", path)
+
+	// Such a file would pass for a log without errors. A log that was rotated by copying and truncating begins with zero bytes.
+	text = bytes.TrimLeft(text, "\x00")
+	if bytes.IndexByte(text[:min(len(text), 4*inputfile.KiB)], 0) >= 0 {
+		return "", fmt.Errorf("log of the client: %s: expected text, found a zero byte, as in compressed files and in UTF-16 without a "+
+			"byte order mark: unpack it, or save it as UTF-8", path)
 	}
 	return clientLog(redact.Secrets{}.Hide(string(text))), nil // a pattern could match a part of a secret
 }

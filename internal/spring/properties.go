@@ -147,7 +147,8 @@ func ReadText(path string) (string, error) {
 func Decode(path string, content []byte) (string, error) {
 	text, err := inputfile.Text(path, content)
 	if errors.Is(err, inputfile.ErrEncoding) {
-		return charmap.ISO8859_1.NewDecoder().String(string(inputfile.ToUTF8(content)))
+		text, err = charmap.ISO8859_1.NewDecoder().String(string(inputfile.ToUTF8(content)))
+		return strings.ReplaceAll(text, "\u0085", "\ufffd"), err // YAML would take it for the end of a comment
 	}
 	return text, err
 }

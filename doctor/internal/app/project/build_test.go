@@ -96,5 +96,7 @@ func TestEncodingsOfMaven(t *testing.T) {
 	} {
 		g.Expect(read(pom).Filter("a.yml", "@n@")).To(Equal("地址"), "%q", pom)
 	}
-	g.Expect(read(withName("", inGBK)).Unseen).To(ConsistOf(ContainSubstring("not UTF-8")))
+	for _, start := range []string{"", `<?xml version="1.0" encoding="UTF-8"?>`} {
+		g.Expect(read(withName(start, inGBK)).Unseen).To(BeEmpty(), start)
+	}
 }

@@ -2,12 +2,9 @@ package project
 
 import (
 	"cmp"
-	"errors"
 	"path/filepath"
 	"slices"
 	"strings"
-
-	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
 
 // reactor has the modules of a Maven project, and collects the build of one of them.
@@ -30,9 +27,7 @@ type module struct {
 
 func readMaven(dir string, profiles []string) Build {
 	own, err := readPOM(dir)
-	if errors.Is(err, inputfile.ErrEncoding) {
-		return Build{Exists: true, Unseen: []string{"a pom.xml that is not valid, and has bytes that are not UTF-8"}}
-	} else if err != nil {
+	if err != nil {
 		return Build{Exists: true, Unseen: []string{"a pom.xml that is not valid"}}
 	}
 	r := &reactor{profiles: profiles, modules: map[string]*pom{}, visited: map[string]bool{dir: true}}

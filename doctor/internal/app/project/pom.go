@@ -3,7 +3,6 @@ package project
 import (
 	"bytes"
 	"encoding/xml"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -66,6 +65,9 @@ type profile struct {
 	ActiveByDefault string `xml:"activation>activeByDefault"`
 }
 
+// otherEncoding matches the declaration of an encoding whose name does not begin with U, as UTF-8 does.
+var otherEncoding = regexp.MustCompile(`^\s*<\?xml[^>]*encoding\s*=\s*["'][^Uu]`)
+
 func readPOM(dir string) (*pom, error) {
 	path := filepath.Join(dir, pomFile)
 	content, err := inputfile.ReadText(path, inputfile.MiB)
@@ -73,12 +75,17 @@ func readPOM(dir string) (*pom, error) {
 		return nil, err
 	}
 	p := &pom{dir: dir, usesDefaultDelimiters: bytes.Contains(content, []byte("<useDefaultDelimiters>true"))}
+
+	// Maven builds a file with a description in GBK that declares UTF-8, or no encoding. So such bytes must not hide its dependencies.
+	if !otherEncoding.Match(content) {
+		content = bytes.ToValidUTF8(content, []byte("\ufffd"))
+	}
+
 	decoder := xml.NewDecoder(bytes.NewReader(content))
 	decoder.CharsetReader = charset.NewReaderLabel
 	decoder.Entity = xml.HTMLEntity
 	if err := decoder.Decode(p); err != nil {
-		_, notText := inputfile.Text(path, content)
-		return nil, errors.Join(fmt.Errorf("%s: %w", path, err), notText)
+		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	return p, nil
 }
