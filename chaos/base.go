@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -27,9 +28,9 @@ type Base struct {
 	Notify func(string)
 }
 
-// confirmOnBase returns the last step of a run with an old build, or nil. The options must be as the caller of Run has given them.
-func (o Options) confirmOnBase(ctx context.Context, clusters *pool) func(*reports.Log) {
-	if o.Base == nil {
+// confirm returns the last step of a run with a control, or nil. The options must be as the caller of Run has given them.
+func (o Options) confirm(ctx context.Context, clusters *pool) func(*reports.Log) {
+	if o.Base == nil && o.Again == nil {
 		return nil
 	}
 
@@ -43,15 +44,18 @@ func (o Options) confirmOnBase(ctx context.Context, clusters *pool) func(*report
 		log.End.Confirmation = c.outcome
 
 		began := time.Now()
-		if err := c.run(ctx); err != nil {
+		err := c.run(ctx)
+		if err == nil {
+			err = c.runAgain(ctx)
+		}
+		if err != nil {
 			c.outcome.Problem = err.Error()
 		}
 		c.outcome.Lasted = time.Since(began)
 	}
 }
 
-// control runs the scenarios of the suspects on the old build. The new build runs nothing again, because a race that does not come
-// again is still a defect.
+// control runs the scenarios of the suspects on the old build, and then on the new build again.
 type control struct {
 	options Options
 	// log has the results of the new build.
@@ -62,19 +66,32 @@ type control struct {
 }
 
 func newControl(o Options, log *reports.Log) control {
-	c := control{options: o, log: log, outcome: &reports.Confirmation{HasBase: true, BaseName: o.Base.Name}, untestable: map[string]bool{}}
+	c := control{options: o, log: log, outcome: &reports.Confirmation{}, untestable: map[string]bool{}}
+	first := reports.Suspect{Decision: reports.DecisionSevere, New: reports.Frequency{Shown: 1, Of: 1}}
+
+	switch {
+	case o.Base != nil:
+		c.outcome.HasBase = true
+		c.outcome.BaseName = o.Base.Name
+	case o.Earlier != nil:
+		first.Control = "baseline"
+		first.Old.Of = 1
+	default:
+		first.Control = "expectations"
+		first.Old.Of = 1
+	}
 
 	for _, check := range c.remaining() {
-		c.outcome.Suspects = append(c.outcome.Suspects, reports.Suspect{
-			Check: check.ID, Detail: check.Reason, Decision: reports.DecisionNotCleared, New: reports.Frequency{Shown: 1, Of: 1},
-		})
+		first.Check = check.ID
+		first.Detail = check.Reason
+		c.outcome.Suspects = append(c.outcome.Suspects, first)
 	}
 	return c
 }
 
 // remaining returns the violations that still fail the run, and that a further run of the old build could clear.
 func (c control) remaining() []reports.CheckResult {
-	return lists.Filter(reports.Assemble(c.log).Checks, func(check reports.CheckResult) bool {
+	return lists.Filter(decision.Assemble(c.log).Checks, func(check reports.CheckResult) bool {
 		return check.Verdict == reports.Fail && check.Expectation.Status == reports.Unexpected && !c.untestable[check.ID]
 	})
 }
@@ -82,7 +99,7 @@ func (c control) remaining() []reports.CheckResult {
 func (c control) run(ctx context.Context) error {
 	base := c.options.Base
 
-	for number := 1; number <= MostBaseRuns && ctx.Err() == nil; number++ {
+	for number := 1; base != nil && number <= MostBaseRuns && ctx.Err() == nil; number++ {
 		failures := c.remaining()
 		if len(failures) == 0 {
 			break
@@ -94,11 +111,11 @@ func (c control) run(ctx context.Context) error {
 		}
 
 		old, err := base.Run(ctx, number, c.options.onBase(scenarios))
-		if err != nil {
-			return err
+		if err == nil {
+			err = errorOfBase(old)
 		}
-		if err := errorOfBase(old); err != nil {
-			return err
+		if err != nil {
+			return fmt.Errorf("the old build: %w", err)
 		}
 
 		for _, failure := range failures {
@@ -117,7 +134,7 @@ func scenariosOf(checks []reports.CheckResult) (names []string) {
 	return names
 }
 
-// onBase returns the options for some scenarios on the old build. They have the same seed and workload, and no cluster.
+// onBase returns the options for some scenarios on a further cluster. They have the same seed and workload, and no cluster.
 func (o Options) onBase(scenarios []string) Options {
 	var areas []string
 	o.Scenarios = slices.Clone(o.Scenarios)
@@ -136,6 +153,7 @@ func (o Options) onBase(scenarios []string) Options {
 	o.Budget = 0
 
 	o.Base = nil
+	o.Again = nil
 	o.Cluster = nil
 	o.StartNew = nil
 	o.Supply = nil
@@ -157,7 +175,7 @@ func errorOfBase(old *reports.Run) error {
 	case old.Stop != nil:
 		return errors.New(old.Stop.Reason)
 	case old.Exit == reports.ExitDefect:
-		return errors.New("its run has had an internal error: test the old build alone to see why")
+		return errors.New("its run has had an internal error: test that build alone to see why")
 	}
 	return nil
 }
@@ -171,24 +189,33 @@ func (c control) count(failure reports.CheckResult, old *reports.Run) {
 	}
 
 	onOld := old.Checks[at]
-	wasOverloaded := slices.ContainsFunc(old.Checks, func(check reports.CheckResult) bool {
-		return check.Area == failure.Area && invariant.IsDueToOverload(check)
-	})
-	if wasOverloaded || (onOld.Verdict != reports.Pass && onOld.Verdict != reports.Fail) {
+	if !isAttempt(onOld, old) {
 		return
 	}
 
 	excuses := excusesOfBase(failure, onOld, c.log.Expectations)
 	c.outcome.Excuses = append(c.outcome.Excuses, excuses...)
 
-	suspect := &c.outcome.Suspects[slices.IndexFunc(c.outcome.Suspects, func(s reports.Suspect) bool { return s.Check == failure.ID })]
+	suspect := c.suspectOf(failure.ID)
 	suspect.Old.Of++
-	if len(reports.Unexcused(failure, excuses)) < len(failure.Observed()) {
+	if len(decision.Unexcused(failure, excuses)) < len(failure.Observed()) {
 		suspect.Old.Shown++
 	}
 	if len(unmatched(failure, c.log)) == 0 {
-		suspect.Decision = reports.DecisionVaries
+		suspect.Decision = reports.DecisionKnown
 	}
+}
+
+func (c control) suspectOf(check string) *reports.Suspect {
+	return &c.outcome.Suspects[slices.IndexFunc(c.outcome.Suspects, func(s reports.Suspect) bool { return s.Check == check })]
+}
+
+// isAttempt reports whether a run has decided one of its checks, on a machine that was fast enough for that scenario.
+func isAttempt(c reports.CheckResult, run *reports.Run) bool {
+	wasOverloaded := slices.ContainsFunc(run.Checks, func(other reports.CheckResult) bool {
+		return other.Area == c.Area && invariant.IsDueToOverload(other)
+	})
+	return !wasOverloaded && (c.Verdict == reports.Pass || c.Verdict == reports.Fail)
 }
 
 // cannotRun reports whether a check would have no verdict in a further run either.
@@ -211,15 +238,15 @@ func excusesOfBase(onNew, onOld reports.CheckResult, known []reports.Expectation
 			continue
 		}
 
-		for _, form := range append(otherForms(onOld, s), s.Known()) {
+		for _, form := range append(otherForms(onOld, s), decision.Known(s)) {
 			all = append(all, reports.Expectation{Check: onNew.ID, Verdict: reports.Fail, Symptom: form})
 		}
 	}
 
 	// An old build that removes a dead instance late must not clear a new build that never removes it.
-	lasting := lastingOnlyOnNew(reports.Unexcused(onNew, known), onOld.Observed())
+	lasting := lastingOnlyOnNew(decision.Unexcused(onNew, known), onOld.Observed())
 	return slices.DeleteFunc(all, func(excuse reports.Expectation) bool {
-		left := reports.Unexcused(onNew, []reports.Expectation{excuse})
+		left := decision.Unexcused(onNew, []reports.Expectation{excuse})
 		return slices.ContainsFunc(lasting, func(s reports.Symptom) bool { return !slices.Contains(left, s) })
 	})
 }
@@ -240,5 +267,5 @@ func lastingOnlyOnNew(onNew, onOld []reports.Symptom) []reports.Symptom {
 
 // unmatched returns the symptoms of a failure that neither the known failures nor the old build excuse.
 func unmatched(failure reports.CheckResult, log *reports.Log) []reports.Symptom {
-	return reports.Unexcused(failure, slices.Concat(log.Expectations, log.End.Confirmation.Excuses))
+	return decision.Unexcused(failure, slices.Concat(log.Expectations, log.End.Confirmation.Excuses))
 }

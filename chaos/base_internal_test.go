@@ -7,6 +7,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -36,7 +37,7 @@ func TestOnlyATrustedRunOfTheOldBuildClearsAFailure(t *testing.T) {
 		"a check that cannot run":        {onOld: checks{with(reports.Untestable, "")}, isUntestable: true},
 		"no such check":                  {isUntestable: true},
 	} {
-		outcome := &reports.Confirmation{Suspects: []reports.Suspect{{Check: failure.ID, Decision: reports.DecisionNotCleared}}}
+		outcome := &reports.Confirmation{Suspects: []reports.Suspect{{Check: failure.ID, Decision: reports.DecisionSevere}}}
 		c := control{log: &reports.Log{End: &reports.End{Confirmation: outcome}}, outcome: outcome, untestable: map[string]bool{}}
 		c.count(failure, &reports.Run{Checks: row.onOld})
 
@@ -91,7 +92,7 @@ func TestWhichSymptomsOfTheOldBuildClearAFailure(t *testing.T) {
 		"another case":                  {symptoms{late}, symptoms{{Code: stale}}, false},
 	} {
 		onNew := failure(c.onNew)
-		left := reports.Unexcused(onNew, excusesOfBase(onNew, failure(c.onOld), nil))
+		left := decision.Unexcused(onNew, excusesOfBase(onNew, failure(c.onOld), nil))
 
 		if (len(left) == 0) != c.isCleared {
 			t.Errorf("%s: expected that the failure is cleared: %t, found the new symptoms %v", name, c.isCleared, left)
@@ -106,9 +107,9 @@ func TestALastingKnownFailureDoesNotKeepTheOldBuildFromClearingADelay(t *testing
 	onOld := reports.CheckResult{ID: "chaos.configurations.kill", Verdict: reports.Fail, Symptoms: []reports.Symptom{late}}
 	onNew := onOld
 	onNew.Symptoms = []reports.Symptom{late, neverNotified}
-	known := reports.Expecting(onNew.ID, []reports.Symptom{neverNotified})
+	known := decision.Expecting(onNew.ID, []reports.Symptom{neverNotified})
 
-	NewWithT(t).Expect(reports.Unexcused(onNew, append(excusesOfBase(onNew, onOld, known), known...))).To(BeEmpty())
+	NewWithT(t).Expect(decision.Unexcused(onNew, append(excusesOfBase(onNew, onOld, known), known...))).To(BeEmpty())
 }
 
 func TestAKnownFailureExcusesWhatWasNotSeenOnlyInItsCheck(t *testing.T) {

@@ -8,7 +8,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// baseStatements say which failures the old build has cleared, and why it has not cleared the others.
+// baseStatements say which failures the old build has cleared, and why it has not cleared the others. They also list the flaky
+// failures.
 func baseStatements(run *reports.Run, log *reports.Log) (all []reports.Statement) {
 	if log.End == nil || log.End.Confirmation == nil {
 		return nil
@@ -23,11 +24,17 @@ func baseStatements(run *reports.Run, log *reports.Log) (all []reports.Statement
 		Topic: "not-cleared-by-base", Kind: reports.StatementWarning,
 		Text: fmt.Sprintf("The old build, %s, has not cleared these failures:", outcome.BaseName),
 	}
+	flaky := reports.Statement{
+		Topic: "flaky", Kind: reports.StatementWarning, Text: "These failures have come too seldom in further runs to fail the run:",
+	}
 
 	for _, s := range run.Suspects {
 		c := run.Checks[slices.IndexFunc(run.Checks, func(c reports.CheckResult) bool { return c.ID == s.Check })]
 
 		switch {
+		case s.Decision == reports.DecisionFlaky:
+			flaky.Details = append(flaky.Details, c.ID+": "+describe(c.Observed())+"; "+s.Evidence())
+		case !outcome.HasBase, s.Decision == reports.DecisionUndecided: // the check has the counts
 		case s.Decision.Clears():
 			cleared.Details = append(cleared.Details, c.ID+": "+describe(c.Observed()))
 		case s.Old.Of == 0:
@@ -38,9 +45,9 @@ func baseStatements(run *reports.Run, log *reports.Log) (all []reports.Statement
 		}
 	}
 
-	all = slices.DeleteFunc([]reports.Statement{cleared, uncleared}, func(s reports.Statement) bool { return len(s.Details) == 0 })
+	all = slices.DeleteFunc([]reports.Statement{cleared, uncleared, flaky}, func(s reports.Statement) bool { return len(s.Details) == 0 })
 	if outcome.Problem != "" {
-		text := "The old build could not be tested: " + outcome.Problem
+		text := "A further run could not be made: " + outcome.Problem
 		all = append(all, reports.Statement{Topic: "not-repeated", Kind: reports.StatementWarning, Text: text})
 	}
 	return all

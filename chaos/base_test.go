@@ -162,8 +162,8 @@ func TestAnOldBuildWithoutAVerdictClearsNothing(t *testing.T) {
 		says           string
 		exit, baseRuns int
 	}{
-		"it does not start":         {doesNotStart, "could not be tested: no node has started", reports.ExitFailed, 1},
-		"its run is not complete":   {changed(always, stopped), "could not be tested: it was interrupted", reports.ExitFailed, 1},
+		"it does not start":         {doesNotStart, "could not be made: the old build: no node has started", reports.ExitFailed, 1},
+		"its run is not complete":   {changed(always, stopped), "could not be made: the old build: it was interrupted", reports.ExitFailed, 1},
 		"its workload fails":        {changed(always, verdict(reports.Untestable)), undecided, reports.ExitFailed, 1},
 		"it is inconclusive":        {changed(always, verdict(reports.Inconclusive)), undecided, reports.ExitFailed, always},
 		"it is overloaded":          {changed(always, overloaded), undecided, reports.ExitFailed, always},

@@ -68,6 +68,8 @@ type Options struct {
 	Earlier *reports.Run
 	// Base, if not nil, is the old build. It clears the failures that it shows too.
 	Base *Base
+	// Again, if not nil, repeats the failures that are not severe. It is for a run with Base, Earlier or an expectations file.
+	Again *Again
 	// SDK is a real client library, or nil. It needs real time.
 	SDK fixtures.SDK
 
@@ -179,7 +181,7 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 	}
 	log, err := engine.Run(ctx, engine.Session[cluster.Cluster]{
 		Plan: plan, Environment: environment{}, Header: o.Header, Expectations: o.gate.expectations,
-		Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp, Doubt: doubt, Confirm: given.confirmOnBase(ctx, o.clusters),
+		Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp, Doubt: doubt, Confirm: given.confirm(ctx, o.clusters),
 	})
 	if err != nil {
 		return nil, err

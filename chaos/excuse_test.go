@@ -11,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
@@ -32,7 +33,7 @@ func written(t *testing.T, run *reports.Run, before *fixtures.Expectations) *fix
 // newFailures names the failed checks that the expectations do not excuse, with their new symptoms.
 func newFailures(known []reports.Expectation, checks ...reports.CheckResult) (all []string) {
 	checks = slices.Clone(checks)
-	reports.Apply(known, checks)
+	decision.Apply(known, checks)
 	for _, c := range checks {
 		if c.Verdict == reports.Fail && c.Expectation.Status != reports.Expected {
 			all = append(all, c.ID+": "+c.Expectation.NewSymptoms)
@@ -142,11 +143,11 @@ func TestARenewalNarrowsTheFileOfAnEarlierRelease(t *testing.T) {
 		old := &fixtures.Expectations{About: "Written by nacos-tck 0.6.0.", Known: []fixtures.KnownFailure{
 			{Checks: []string{few.ID}, Verdict: reports.Fail, MayPass: kind == reports.ChaosRun, Reason: "It does not sync."},
 		}}
-		g.Expect(newFailures(old.Reports(), all)).To(BeEmpty())
+		g.Expect(newFailures(old.Reports(), all)).To(HaveLen(1), "an entry without symptoms covers no loss")
 		g.Expect(old.Reports()).To(HaveEach(HaveField("Renewal", ContainSubstring("--write-expectations"))))
 
 		run := &reports.Run{Kind: kind, Checks: []reports.CheckResult{few}}
-		reports.Apply(old.Reports(), run.Checks)
+		decision.Apply(old.Reports(), run.Checks)
 		renewed := written(t, run, old)
 
 		g.Expect(newFailures(renewed.Reports(), few, all)).To(ConsistOf(HaveSuffix("60 of 60")))

@@ -6,6 +6,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
@@ -38,7 +39,7 @@ func KnownFailures(run *reports.Run, scenarios []scenario.Scenario, before []fix
 	known := (&fixtures.Expectations{Known: before}).Reports()
 	for _, c := range run.Checks {
 		// A part of the workload that is missing gets a declaration instead; see Unsupported.
-		symptoms := slices.DeleteFunc(reports.Unexcused(c, known), func(s reports.Symptom) bool { return s.Code == invariant.PartLost })
+		symptoms := slices.DeleteFunc(decision.Unexcused(c, known), func(s reports.Symptom) bool { return s.Code == invariant.PartLost })
 		switch {
 		case c.Verdict != reports.Fail || len(symptoms) == 0:
 		case len(c.Symptoms) == 0:
@@ -62,6 +63,7 @@ func Baseline(earlier *reports.Run, scenarios []scenario.Scenario) []reports.Exp
 	for i := range all {
 		e := &all[i]
 		e.Excuse = reports.ExcuseFailedInBaseline
+		e.IsOnlyOrdinary = false // the earlier run has seen the failure, even if its release kept no symptoms
 		e.Reason = "The baseline has this failure too: " + e.Reason
 		if e.Symptom.Code == "" {
 			e.Renewal = "To renew the baseline, test the last good build again: nacos-tck chaos run --out DIRECTORY"
@@ -74,7 +76,8 @@ func Baseline(earlier *reports.Run, scenarios []scenario.Scenario) []reports.Exp
 func newEntry(c reports.CheckResult, checks []string) fixtures.KnownFailure {
 	k := fixtures.KnownFailure{Checks: checks, Verdict: reports.Fail, MayPass: true}
 	k.Reason = "observed in " + c.Area + ": " + plaintext.Line(c.Cause())
-	if c.Expectation.Excuse == reports.ExcuseKnownFailure {
+	hadBroadEntry := c.Expectation.NewSymptoms != "" && c.Expectation.Reason != ""
+	if c.Expectation.Excuse == reports.ExcuseKnownFailure || hadBroadEntry {
 		k.Reason = c.Expectation.Reason
 		k.Link = c.Expectation.Link
 	}
@@ -87,7 +90,7 @@ func entryOfUpgrade(c reports.CheckResult) fixtures.KnownFailure {
 	k.MayPass = false
 
 	for _, s := range c.Symptoms {
-		k.Allow(s.Known())
+		k.Allow(decision.Known(s))
 		for _, form := range otherForms(c, s) {
 			k.Allow(form)
 		}
@@ -104,13 +107,13 @@ type excuse struct {
 // excusesFor returns the excuses for a symptom, and for what follows from it.
 func excusesFor(c reports.CheckResult, s reports.Symptom, scenarios []scenario.Scenario) (all []excuse) {
 	if isUnseen(s) { // in another scenario, it would hide a node that has stopped answering
-		return []excuse{{[]string{c.ID}, s.Known()}}
+		return []excuse{{[]string{c.ID}, decision.Known(s)}}
 	}
 
 	sameFaults := withSameFaults(c, scenarios)
 	similar := similarChecks(c, scenarios)
 
-	own := excuse{similar, s.Known()}
+	own := excuse{similar, decision.Known(s)}
 	isLostData := keepsData(c) && s.Count > 0
 	if isLostData || c.Requirement == "chaos.availability" {
 		own.checks = checksIn(sameFaults, c.Requirement)
@@ -159,7 +162,7 @@ func otherForms(c reports.CheckResult, s reports.Symptom) (all []reports.KnownSy
 	}
 
 	for _, code := range codes {
-		all = append(all, reports.Symptom{Code: code, Cause: s.Cause, Case: name}.Known())
+		all = append(all, decision.Known(reports.Symptom{Code: code, Cause: s.Cause, Case: name}))
 	}
 	return all
 }

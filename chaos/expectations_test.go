@@ -1,14 +1,13 @@
 package chaos_test
 
 import (
-	"path/filepath"
 	"testing"
 
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -17,20 +16,12 @@ func failedCheck(invariant, scenario, code string) reports.CheckResult {
 	return reports.CheckResult{ID: requirement + "." + scenario, Requirement: requirement, Area: scenario, Verdict: reports.Fail, Code: code}
 }
 
-func TestARunWithoutSymptomsKeepsItsBroadExcuses(t *testing.T) {
+func TestABaselineWithoutSymptomsKeepsItsBroadExcuses(t *testing.T) {
 	g := NewWithT(t)
 	first := &reports.Run{Checks: []reports.CheckResult{
 		failedCheck("unchanged", "kill", "changed"), failedCheck("unchanged", "pause", "changed"),
 		failedCheck("configurations", "partition-leader", "lost"), failedCheck("metadata", "pause", "stale"),
 	}}
-	before := &fixtures.Expectations{Format: 2, Known: chaos.KnownFailures(first, scenario.Shipped(), nil)}
-	file := filepath.Join(t.TempDir(), "known.yaml")
-	g.Expect(fixtures.ExpectationsFrom(first, before).Write(file)).To(Succeed())
-
-	known, err := fixtures.LoadExpectations(file)
-	g.Expect(err).To(Succeed())
-	g.Expect(known.Known).To(HaveLen(4))
-
 	g.Expect(chaos.Baseline(first, scenario.Shipped())).To(HaveEach(HaveField("Renewal", ContainSubstring("--out"))))
 
 	passed := failedCheck("unchanged", "kill", "")
@@ -54,11 +45,7 @@ func TestARunWithoutSymptomsKeepsItsBroadExcuses(t *testing.T) {
 		{failedCheck("availability", "kill", "unavailable"), reports.Unexpected},
 	} {
 		later := &reports.Run{Checks: []reports.CheckResult{c.check}}
-		reports.Apply(known.Reports(), later.Checks)
-		g.Expect(later.Checks[0].Expectation.Status).To(Equal(c.status), c.check.ID)
-
-		reports.Apply(chaos.Baseline(first, scenario.Shipped()), later.Checks)
+		decision.Apply(chaos.Baseline(first, scenario.Shipped()), later.Checks)
 		g.Expect(later.Checks[0].Expectation.Status).To(Equal(c.status), "%s with a baseline", c.check.ID)
-		g.Expect(fixtures.ExpectationsFrom(later, known).Known).To(ContainElements(known.Known), "a renewal keeps intermittent failures")
 	}
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
@@ -158,7 +159,7 @@ func expectNoEarlierSymptom(t *testing.T, c reports.CheckResult, known []reports
 		}
 	}
 
-	for _, s := range reports.Unexcused(c, known) {
+	for _, s := range decision.Unexcused(c, known) {
 		isSame := func(e reports.Symptom) bool { return e.Code == s.Code && e.Case == s.Case }
 		if slices.ContainsFunc(seen, isSame) {
 			t.Errorf("%s: expected that the known failures excuse %s, after %v", c.ID, s, seen)

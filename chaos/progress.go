@@ -12,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/operations/readback"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -101,7 +102,7 @@ func (r *runner) evaluate(h *history.History) (checks []reports.CheckResult) {
 		checks = append(checks, c)
 	}
 
-	reports.Apply(r.gate.expectations, checks)
+	decision.Apply(r.gate.expectations, checks)
 	return checks
 }
 

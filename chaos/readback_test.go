@@ -8,6 +8,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -83,7 +84,7 @@ func TestAKnownDefectExcusesNoOtherDefectInTheSameReadBack(t *testing.T) {
 	failed := reports.CheckResult{ID: "chaos.read-back.steady", Verdict: reports.Fail, Code: ofRelease.Cause}
 	failed.Symptoms = []reports.Symptom{ofRelease, ofOlderRelease}
 
-	g.Expect(reports.Unexcused(failed, expectations.all)).To(ConsistOf(ofOlderRelease))
+	g.Expect(decision.Unexcused(failed, expectations.all)).To(ConsistOf(ofOlderRelease))
 }
 
 func TestEveryNodeIsAskedForAllThatIsWritten(t *testing.T) {

@@ -13,13 +13,14 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/internal/timeline"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/operations/readback"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // assemble returns the outcome of a run, with an overview of each scenario, and the result of an upgrade.
 func assemble(log *reports.Log, watcher Watcher) *reports.Run {
-	run := reports.Assemble(log)
+	run := decision.Assemble(log)
 
 	if log.Header.Ways != nil {
 		run.MissingParts = []reports.MissingPart{}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -66,7 +67,7 @@ func (r *runner) FailsRun(name string, result invariant.Result) bool {
 	check.Code = result.Code
 	check.Symptoms = result.Observed()
 	checks := []reports.CheckResult{check}
-	reports.Apply(r.gate.expectations, checks)
+	decision.Apply(r.gate.expectations, checks)
 	return checks[0].Expectation.Status == reports.Unexpected
 }
 

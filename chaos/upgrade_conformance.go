@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/harm"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
@@ -30,7 +31,7 @@ func (r *runner) runChecks(ctx context.Context, node int, selection engine.Optio
 	if err != nil {
 		return nil, errors.Join(err, source.Close())
 	}
-	run := reports.Assemble(log)
+	run := decision.Assemble(log)
 	if nodes[0].Undo != nil && r.cleanups != nil { // otherwise the servers end with the run
 		*r.cleanups = append(*r.cleanups, run.Cleanup)
 	}

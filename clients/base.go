@@ -21,6 +21,8 @@ type Base struct {
 	Name string
 	// Observer shows the progress of the run on the old build. It may be nil.
 	Observer engine.Observer
+	// Finished gets the log of that run. It may be nil.
+	Finished func(*reports.Log)
 	// ExpectationsFile is the file that reports name for accepting a change. It may be empty.
 	ExpectationsFile string
 }
@@ -42,6 +44,10 @@ func addBase(ctx context.Context, session *engine.Session[harness.Lease], o Opti
 	}
 	if err != nil {
 		return BaseError{err}
+	}
+
+	if o.Base.Finished != nil {
+		o.Base.Finished(old)
 	}
 
 	target := old.Header.Target

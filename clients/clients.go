@@ -18,6 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
 	"github.com/nacos-tck/nacos-tck/clients/internal/suite"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -44,7 +45,7 @@ type Options struct {
 	Header reports.Header
 	// Expectations list the known failures of the client.
 	Expectations []reports.Expectation
-	// WritesExpectations makes a run repeat its inconclusive checks, as a run with Expectations does.
+	// WritesExpectations makes a run repeat its inconclusive checks and its failures, to find races.
 	WritesExpectations bool
 	// Sink stores the log during the run, Observer shows the progress. Both may be nil.
 	Sink     engine.Sink
@@ -227,5 +228,5 @@ func Judge(recording *reports.Recording) (*reports.Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	return reports.Assemble(log), nil
+	return decision.Assemble(log), nil
 }

@@ -10,15 +10,12 @@ import (
 	"sync"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/conformance/engine/suspect"
+	"github.com/nacos-tck/nacos-tck/decision"
+	"github.com/nacos-tck/nacos-tck/decision/suspect"
 	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
-
-// lossCodes are the reason codes of lost data, wrong data and crashes. No repetition of the same build clears them.
-var lossCodes = []string{trace.Missing, trace.Wrong, reports.ClientCrashed}
 
 // confirmation repeats checks after the main run.
 type confirmation struct {
@@ -38,26 +35,52 @@ func confirm(ctx context.Context, o Options, log *reports.Log) {
 	began := time.Now()
 	c := newConfirmation(o, log)
 
-	c.repeatDoubtful(ctx)
-	if o.Base != nil {
+	c.repeatUndecided(ctx)
+	if o.Base != nil || (o.hasFile() && o.Budget == 0) {
 		c.repeatSuspects(ctx)
+	}
+	if o.Base == nil && o.WritesExpectations && o.Budget == 0 {
+		c.countRaces(ctx)
 	}
 	c.outcome.Lasted = time.Since(began)
 }
 
-// repeatDoubtful records the doubtful checks twice more, and replaces each result about which a recording says more.
-func (c confirmation) repeatDoubtful(ctx context.Context) {
-	doubtful := lists.Filter(reports.Assemble(c.log).Checks, c.isDoubtful)
+func (o Options) hasFile() bool { return len(o.Expectations) > 0 }
 
+// repeatUndecided records the inconclusive checks twice more. A failure replaces the first result before a pass does, so that the
+// other recording cannot hide it.
+func (c confirmation) repeatUndecided(ctx context.Context) {
 	var ids []string
-	for _, check := range doubtful {
-		ids = append(ids, check.ID)
+	for _, check := range decision.Assemble(c.log).Checks {
+		if check.Verdict == reports.Inconclusive && check.Expectation.Status != reports.Expected {
+			ids = append(ids, check.ID)
+		}
 	}
-	again := c.recordTwice(ctx, ids, "because their results may be due to timing")
 
-	for _, earlier := range doubtful {
-		c.replace(earlier, again[earlier.ID])
+	again := c.recordTwice(ctx, ids, "to get missing results")
+	for _, id := range ids {
+		failures := lists.Filter(again[id], func(r reports.Result) bool { return r.Verdict.IsFailure() })
+		slices.SortStableFunc(failures, func(a, b reports.Result) int {
+			return cmp.Compare(decision.SeverityOf(id, b.Observed()...), decision.SeverityOf(id, a.Observed()...))
+		})
+		c.replaceByFirst(slices.Concat(failures, again[id]))
 	}
+}
+
+// countRaces repeats the failures of a run that writes an expectations file, so that the file can tell steady failures from races.
+// Each recording starts a process, which makes the passed checks too slow for that.
+func (c confirmation) countRaces(ctx context.Context) {
+	tally := suspect.NewTally(c.log, func(check reports.CheckResult) bool { return check.Verdict.IsFailure() })
+
+	for round := tally.Next(); len(round.Cases) > 0 && ctx.Err() == nil; round = tally.Next() {
+		c.announce(round, "to find races and their rates")
+
+		began := time.Now()
+		recordings, err := repeat(ctx, c.options, round)
+		c.noteProblem("the tested build", err)
+		tally.Count(round.Judge(c.log, recordings), time.Since(began))
+	}
+	c.outcome.Races = tally.Races()
 }
 
 // recordTwice returns the decided results by check. A budget leaves no time for them.
@@ -82,42 +105,6 @@ func (c confirmation) recordTwice(ctx context.Context, ids []string, purpose str
 	return decided
 }
 
-func (c confirmation) isDoubtful(check reports.CheckResult) bool {
-	switch {
-	case check.Expectation.Status == reports.Expected:
-		return false
-	case check.Verdict == reports.Inconclusive:
-		return true
-	case check.Expectation.Status == reports.Stale: // a race does not show in every run
-		return check.Verdict == reports.Pass
-	}
-
-	// With an old build, each new failure is a suspect. A check can stop to apply because of a known race in the check that it builds on.
-	hasOnlyFile := c.options.Base == nil && len(c.options.Expectations) > 0
-	return hasOnlyFile && (check.Code == trace.TooLate || check.Code == reports.NoLongerApplies)
-}
-
-// replace chooses among the repetitions of a check. A loss comes first, so that the other recording cannot hide it.
-func (c confirmation) replace(earlier reports.CheckResult, again []reports.Result) {
-	round := suspect.WholeChecks([]string{earlier.ID})
-	isExpected := func(r reports.Result) bool {
-		return round.Judge(c.log, [][]reports.Result{{r}})[0].Expectation.Status == reports.Expected
-	}
-	isNewLoss := func(r reports.Result) bool {
-		return r.Verdict.IsFailure() && slices.Contains(lossCodes, r.Code) && !isExpected(r)
-	}
-
-	candidates := slices.Concat(lists.Filter(again, isNewLoss), lists.Filter(again, isExpected))
-	if earlier.Verdict == reports.Inconclusive {
-		candidates = append(candidates, again...)
-	}
-	c.replaceByFirst(candidates)
-
-	if len(candidates) > 0 && earlier.Verdict == reports.Fail {
-		c.outcome.Mistimed = append(c.outcome.Mistimed, earlier.ID+": "+earlier.Reason)
-	}
-}
-
 // replaceByFirst does nothing without candidates.
 func (c confirmation) replaceByFirst(candidates []reports.Result) {
 	if len(candidates) == 0 {
@@ -130,25 +117,28 @@ func (c confirmation) replaceByFirst(candidates []reports.Result) {
 	c.outcome.Results = append(c.outcome.Results, result)
 }
 
-// repeatSuspects runs rounds on both builds, until each entry that would fail the run is confirmed or has no suspects left.
+// repeatSuspects runs rounds until each entry that would fail the run is confirmed or has no suspects left.
 func (c confirmation) repeatSuspects(ctx context.Context) {
-	suspects := suspect.NewList(c.log.Header.Baseline, true)
-	suspects.LossCodes = lossCodes
+	hasBase := c.options.Base != nil
+	suspects := suspect.NewList(c.log, hasBase)
 
 	for ctx.Err() == nil {
-		round := suspects.Next(reports.Assemble(c.log))
+		round := suspects.Next(suspect.Pending(c.log))
+		c.outcome.Suspects = suspects.Decided()
 		if len(round.Cases) == 0 {
 			break
 		}
 
-		c.announce(round, "on both builds, to confirm suspected changes")
-		suspects.Count(c.repeatOnBoth(ctx, round))
+		c.announce(round, "to confirm suspected changes")
+		began := time.Now()
+		onNew, onOld := c.repeatOnBoth(ctx, round)
+		suspects.Count(onNew, onOld, time.Since(began))
 		c.outcome.Suspects = suspects.Decided()
 	}
 
 	// A race can need the load of a whole run. So the old build gets that load again before the new build is blamed for a rare loss.
 	const mostWholeRuns = 2
-	for run := 0; run < mostWholeRuns && suspects.HasUncleared() && ctx.Err() == nil; run++ {
+	for run := 0; run < mostWholeRuns && hasBase && suspects.HasUncleared() && ctx.Err() == nil; run++ {
 		round := suspect.WholeChecks(c.selectedChecks())
 		c.announce(round, "on the old build, to see whether it has a rare failure too")
 
@@ -161,14 +151,17 @@ func (c confirmation) repeatSuspects(ctx context.Context) {
 }
 
 // repeatOnBoth runs both builds side by side, so that they meet the same load. They share the limit of adapter processes.
+// A run without an old build gets no results for it.
 func (c confirmation) repeatOnBoth(ctx context.Context, round suspect.Round) (onNew, onOld []reports.CheckResult) {
 	o := c.options
-	o.MaxLive = (o.MaxLive + 1) / 2
 
 	var ofOld [][]reports.Result
 	var oldErr error
 	var running sync.WaitGroup
-	running.Go(func() { ofOld, oldErr = repeat(ctx, o.onBase(), round) })
+	if o.Base != nil {
+		o.MaxLive = (o.MaxLive + 1) / 2
+		running.Go(func() { ofOld, oldErr = repeat(ctx, o.onBase(), round) })
+	}
 
 	ofNew, newErr := repeat(ctx, o, round)
 	running.Wait()

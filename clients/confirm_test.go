@@ -61,7 +61,7 @@ func (d defect) build(has pattern) clients.Adapter {
 
 func runCheck(t *testing.T, check string, o clients.Options) (run *reports.Run, err error) {
 	t.Helper()
-	o.Options = engine.Options{Select: []string{check}}
+	o.Options = engine.Options{Select: []string{check}, MaxLive: 2} // with one process for each build, the time is over after two rounds
 	o.InMemory = true
 
 	synctest.Test(t, func(t *testing.T) {
@@ -104,20 +104,20 @@ func TestOldBuildIsTheControl(t *testing.T) {
 		"equal builds":                           {lostChange, never, never, 0, "old build, ./old (refclient 1): no result has changed"},
 		"a defect of both":                       {lostChange, always, always, 0, "no result has changed"},
 		"a repair":                               {lostChange, always, never, 0, "A check no longer fails"},
-		"a new defect":                           {needlessCall, never, always, 1, "Results: changed (1)"},
-		"a race of both":                         {lostChange, except(mainRun), always, 0, "varies in both builds (1)"},
-		"an accident that loses nothing":         {needlessCall, never, only(mainRun), 0, "not reproduced (1)"},
-		"a change that is lost once":             {lostChange, never, only(mainRun), 1, "not cleared (new build: 0 of 24, old build: 0 of 26)"},
-		"wrong data once":                        {wrongData, never, only(mainRun), 1, "not cleared"},
+		"a new defect":                           {needlessCall, never, always, 1, "Results: failed (1)"},
+		"a race of both":                         {lostChange, except(mainRun), always, 0, "known (1)"},
+		"an accident that loses nothing":         {needlessCall, never, only(mainRun), 0, "flaky (1)"},
+		"a change that is lost once":             {lostChange, never, only(mainRun), 1, "failed: 0 of 24 times; old build 0 of 26"},
+		"wrong data once":                        {wrongData, never, only(mainRun), 1, "No frequent repetition"},
 		"one crash":                              {crash, never, only(mainRun), 1, "The client crashes or hangs"},
-		"a steady loss that was rare":            {lostChange, only(mainRun), always, 1, "Results: changed (1)"},
-		"a loss in both main runs":               {lostChange, only(mainRun), only(mainRun), 0, "not reproduced (1)"},
+		"a steady loss that was rare":            {lostChange, only(mainRun), always, 1, "Results: failed (1)"},
+		"a loss in both main runs":               {lostChange, only(mainRun), only(mainRun), 0, "rare (1)"},
 		"a check that once did not apply before": {lostBasis, only(mainRun), always, 1, "Checks that have passed no longer apply"},
 		"a build that does not work":             {deadBuild, never, always, 1, "the first calls do not work"},
-		"a rare loss of both":                    {lostChange, only(mainRun + 4), only(mainRun), 0, "varies in both builds (1)"},
-		"a loss of both in whole runs":           {lostChange, only(wholeRun), only(mainRun), 0, "varies in both builds (1)"},
+		"a rare loss of both":                    {lostChange, only(mainRun + 4), only(mainRun), 0, "rare (1)"},
+		"a loss of both in whole runs":           {lostChange, only(wholeRun), only(mainRun), 0, "rare (1)"},
 		"a check that no longer applies":         {lostBasis, never, always, 1, "Checks that have passed no longer apply"},
-		"a check that once did not apply":        {lostBasis, never, only(mainRun), 0, "not reproduced (1)"},
+		"a check that once did not apply":        {lostBasis, never, only(mainRun), 0, "flaky (1)"},
 		"an operation that is gone":              {lostOperation, never, always, 1, "Checks that have passed no longer apply"},
 		"an operation that is new":               {lostOperation, always, never, 0, "no result has changed"},
 	}
@@ -135,13 +135,13 @@ func TestDefectInANewCapabilityFails(t *testing.T) {
 	t.Parallel()
 	batch := defect{lostOperation.check, refclient.Adapter{Defects: refclient.Defects{DoesNotRedoBatch: true}}}
 	o := clients.Options{Adapter: batch.build(always), Base: &clients.Base{Adapter: lostOperation.build(always)}}
-	expectRun(t, batch.check, o, 1, "Results: changed (1)")
+	expectRun(t, batch.check, o, 1, "Results: failed (1)")
 }
 
 func TestAcceptedRareFailureMayPass(t *testing.T) {
 	t.Parallel()
 	o := clients.Options{Adapter: lostChange.build(only(mainRun)), Base: &clients.Base{Adapter: lostChange.build(never)}}
-	rare := expectRun(t, lostChange.check, o, 1, "not cleared")
+	rare := expectRun(t, lostChange.check, o, 1, "No frequent repetition")
 
 	o.Expectations = written(t, rare, nil).Reports()
 	expectRun(t, lostChange.check, o, 0, "no result has changed")

@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/clients/internal/suite"
 	"github.com/nacos-tck/nacos-tck/clients/internal/watch"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -116,7 +117,7 @@ func applicationName(command []string) string {
 
 // Assemble returns the outcome of Run or Watch. That of Watch also says what the application does, and what it has survived.
 func Assemble(log *reports.Log) *reports.Run {
-	run := reports.Assemble(log)
+	run := decision.Assemble(log)
 	if log.Header.Kind == reports.WatchRun {
 		run.Statements = slices.Concat(watch.Statements(log.Events, run), run.Statements)
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/operations/baseline"
@@ -56,7 +57,7 @@ func (b *Baseline) complete(log *reports.Log, earlier *Baseline) {
 		return
 	}
 
-	run := reports.Assemble(log)
+	run := decision.Assemble(log)
 	h := log.Header
 	f := b.file
 	f.Tool = h.Tool
@@ -78,8 +79,13 @@ func (b *Baseline) complete(log *reports.Log, earlier *Baseline) {
 
 	// An accident must not become a known failure or an expected answer.
 	for _, s := range run.Suspects {
-		if s.Decision == reports.DecisionNotReproduced && !hasDifferences(run, s) {
+		switch {
+		case s.Decision != reports.DecisionFlaky || hasDifferences(run, s):
+		case earlier != nil:
 			f.Restore(earlier.file, s.Check, s.Case)
+		case f.Verdicts[s.Check].IsFailure():
+			f.Verdicts[s.Check] = reports.Inconclusive
+			delete(f.Symptoms, s.Check)
 		}
 	}
 }

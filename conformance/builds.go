@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/conformance/engine/suspect"
+	"github.com/nacos-tck/nacos-tck/decision/suspect"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -143,6 +143,7 @@ func (s *side) record(ctx context.Context, round suspect.Round, keep *Baseline) 
 // optionsOfRun returns the options of the main run for the open server of the side.
 func (s *side) optionsOfRun(keep *Baseline) Options {
 	o := s.options
+	o.Waits = o.Waits || o.isGate() // the main run has had the checks that wait, even if a repetition keeps no answers
 	o.Source = s.source
 	o.Keep = keep
 	o.Sink = nil

@@ -4,8 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/conformance/engine/suspect"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
+	"github.com/nacos-tck/nacos-tck/decision"
+	"github.com/nacos-tck/nacos-tck/decision/suspect"
 	"github.com/nacos-tck/nacos-tck/operations/baseline"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -13,7 +14,7 @@ import (
 // compareErrors returns the routes that fail or answer wrongly now and then, unless the old build does so about as often.
 func (c *confirmation) compareErrors(ctx context.Context) *reports.BaselineComparison {
 	b := c.options.Baseline
-	run := reports.Assemble(c.log)
+	run := decision.Assemble(c.log)
 	inNewChecks, inOldChecks := errorsOfClearedChecks(run)
 
 	inRepetitions := slices.Concat(withoutFailures(run, c.newErrors), inNewChecks)
@@ -51,7 +52,7 @@ func (c *confirmation) compareErrors(ctx context.Context) *reports.BaselineCompa
 
 func (c *confirmation) noteNotRepeated(differences []reports.Difference) {
 	for _, d := range differences {
-		s := reports.Suspect{Check: d.Check, Case: d.Case, Cause: d.Cause, Detail: d.Detail, Decision: reports.DecisionNotRepeated}
+		s := reports.Suspect{Check: d.Check, Case: d.Case, Cause: d.Cause, Detail: d.Detail, Decision: reports.DecisionUndecided}
 		c.outcome.Suspects = append(c.outcome.Suspects, s)
 	}
 }
@@ -69,7 +70,7 @@ func withoutChanges(run *reports.Run, errors []baseline.Error) []baseline.Error 
 		}
 	}
 	for _, s := range run.Suspects {
-		if s.Decision == reports.DecisionNotRepeated {
+		if s.Decision == reports.DecisionUndecided {
 			isListed[change{s.Case, s.Cause}] = true
 		}
 	}
@@ -116,7 +117,7 @@ func errorKindOf(c reports.CheckResult, s reports.Suspect) string {
 	switch {
 	case slices.Contains(Trust().TimedReasons, c.Code):
 		return ""
-	case c.ShowsOpenAccess():
+	case decision.SeverityOf(c.ID, c.Observed()...) == decision.OpenAccess:
 		return baseline.OpenAccess
 	case isAboutData && s.New.Shown+s.Old.Shown > 0:
 		return baseline.WrongData

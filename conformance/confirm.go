@@ -6,8 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/conformance/engine/suspect"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
+	"github.com/nacos-tck/nacos-tck/decision"
+	"github.com/nacos-tck/nacos-tck/decision/suspect"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/operations/baseline"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -40,15 +42,7 @@ func confirm(ctx context.Context, o Options, log *reports.Log) {
 	}
 
 	// Missing evidence comes next, because it can show further suspects.
-	if o.Keep != nil || o.Baseline != nil {
-		c.repeatUndecided(ctx, c.completeBaseline(ctx))
-	}
-	if o.repeatsForFile() {
-		c.repeatDoubtful(ctx)
-	}
-	if o.Baseline == nil {
-		return
-	}
+	c.repeatUndecided(ctx, c.completeBaseline(ctx))
 
 	// The old build is a fair control only if both servers have had the same requests. The steps above have sent them different
 	// requests, so both start again.
@@ -56,18 +50,37 @@ func confirm(ctx context.Context, o Options, log *reports.Log) {
 		c.stopServers()
 	}
 
-	// A changed answer or a new failure counts only if the new build shows it again, and the old build does not. A replay of earlier
-	// requests can confirm a suspect that a fresh server has cleared. That changes the list of entries, which can then have further
-	// suspects, so both steps run until a replay brings nothing new.
-	for hasNews := true; hasNews; {
+	// A replay of earlier requests can confirm a suspect that a fresh server has cleared. That changes the list of entries, which can
+	// then have further suspects, so both steps run until a replay brings nothing new.
+	for hasNews := o.hasControl(); hasNews; {
 		c.repeatSuspects(ctx)
 		hasNews = c.replayEarlierRequests(ctx)
 	}
 
-	// Errors and wrong data can depend on load, so they count even if their suspects were cleared.
-	log.End.Errors = c.compareErrors(ctx)
-	log.End.Errors.Differences = append(log.End.Errors.Differences, c.lostWays(ctx)...)
+	switch {
+	case o.Baseline != nil: // errors and wrong data can depend on load, so they count even if their suspects were cleared
+		log.End.Errors = c.compareErrors(ctx)
+		log.End.Errors.Differences = append(log.End.Errors.Differences, c.lostWays(ctx)...)
+	case o.WritesExpectations && o.repeatsForFile():
+		c.countRaces(ctx)
+	}
 }
+
+// hasFile reports whether the run reads an expectations file.
+func (o Options) hasFile() bool { return o.Catalogue != 0 || len(o.Expectations) > 0 }
+
+// rulesOfFile leaves out which checks have passed, if a baseline says that more exactly.
+func (o Options) rulesOfFile() []reports.Expectation {
+	return lists.Filter(o.Expectations, func(e reports.Expectation) bool { return o.Baseline == nil || e.Verdict != reports.Pass })
+}
+
+// repeatsForFile reports whether the run repeats checks because it reads or writes a file. A budget leaves no time for that.
+func (o Options) repeatsForFile() bool {
+	return (o.hasFile() || o.WritesExpectations) && o.Baseline == nil && o.Budget == 0
+}
+
+// hasControl reports whether the run repeats its findings. Otherwise their first results stand.
+func (o Options) hasControl() bool { return o.Baseline != nil || (o.hasFile() && o.repeatsForFile()) }
 
 func newConfirmation(o Options, log *reports.Log) *confirmation {
 	if o.Baseline != nil {
@@ -82,7 +95,7 @@ func newConfirmation(o Options, log *reports.Log) *confirmation {
 		c.oldSide = newOldSide(o)
 	}
 
-	c.suspects = suspect.NewList(log.Header.Baseline, c.oldSide != nil)
+	c.suspects = suspect.NewList(log, c.oldSide != nil)
 	c.suspects.RunsAlone = newSchedule(log).runsAlone
 	return c
 }
@@ -171,7 +184,8 @@ func needsRepetition(r reports.Result) bool {
 // replace those of the main run.
 func (c *confirmation) repeatUndecided(ctx context.Context, checks []string) {
 	mostRuns := 2
-	if c.options.Fresh == nil { // a server that was too slow twice, and cannot start again, stays slow
+	// A server that was too slow twice, and cannot start again, stays slow. Only a baseline is worth a further wait.
+	if c.options.Fresh == nil || (c.options.Keep == nil && c.options.Baseline == nil) {
 		mostRuns = 1
 	}
 
@@ -234,9 +248,9 @@ func (c *confirmation) withEarlierSuspects(repeated reports.Result) reports.Resu
 }
 
 // undecidedChecks returns the checks that may get a result in a further run. They include the checks of the sweep that have had no
-// server, and so have sent no case. A check that was undecided in the baseline too is left out.
+// server, and so have sent no case. A check that was undecided in the baseline or the expectations too is left out.
 func (c *confirmation) undecidedChecks() (ids []string) {
-	run := reports.Assemble(c.log)
+	run := decision.Assemble(c.log)
 	wasNotSent := map[string]bool{} // by scenario
 	for _, t := range run.Timelines {
 		wasNotSent[t.ID] = t.Area == sweep.Area && t.Outcome == reports.OutcomeUntestable
@@ -245,7 +259,8 @@ func (c *confirmation) undecidedChecks() (ids []string) {
 	for _, check := range run.Checks {
 		lacksServer := check.Verdict == reports.Untestable && wasNotSent[check.Timelines[0]]
 		isAsInBaseline := check.Verdict != reports.Fail && check.Expectation.Excuse == reports.ExcuseFailedInBaseline
-		if !isAsInBaseline && (lacksServer || needsRepetition(reports.Result{Verdict: check.Verdict, Code: check.Code, Baseline: check.Baseline})) {
+		isAsInFile := c.options.Keep == nil && c.options.Baseline == nil && check.Expectation.Status == reports.Expected
+		if !isAsInBaseline && !isAsInFile && (lacksServer || needsRepetition(reports.Result{Verdict: check.Verdict, Code: check.Code, Baseline: check.Baseline})) {
 			ids = append(ids, check.ID)
 		}
 	}
@@ -255,7 +270,8 @@ func (c *confirmation) undecidedChecks() (ids []string) {
 // repeatSuspects runs rounds until each entry that would fail the run is confirmed, or has no suspects left.
 func (c *confirmation) repeatSuspects(ctx context.Context) {
 	for {
-		round := c.suspects.Next(reports.Assemble(c.log))
+		round := c.suspects.Next(suspect.Pending(c.log))
+		c.outcome.Suspects = c.suspects.Decided()
 		if len(round.Cases) == 0 {
 			return
 		}
@@ -263,9 +279,14 @@ func (c *confirmation) repeatSuspects(ctx context.Context) {
 		if c.newSide.err == nil {
 			c.announce(round, "to confirm suspected changes")
 		}
+		if round.NeedsRestart {
+			c.stopServers()
+		}
+
+		began := time.Now()
 		onNew, onOld := onBoth(ctx, c.newSide, c.oldSide, func(s *side) repetition { return s.run(ctx, round, nil) })
 
-		c.suspects.Count(c.judge(round, onNew), c.judge(round, onOld))
+		c.suspects.Count(c.judge(round, onNew), c.judge(round, onOld), time.Since(began))
 		c.outcome.Suspects = c.suspects.Decided()
 
 		c.newErrors = append(c.newErrors, errorsOf(onNew.log)...)

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/conformance/engine/suspect"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
+	"github.com/nacos-tck/nacos-tck/decision/suspect"
 	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -25,7 +25,7 @@ func (c *confirmation) askMainServer(ctx context.Context) {
 	}
 
 	main := newSchedule(c.log)
-	round := c.suspects.ToAskAgain(reports.Assemble(c.log), main.canAskAgain)
+	round := c.suspects.ToAskAgain(suspect.Pending(c.log), main.canAskAgain)
 	if len(round.Cases) == 0 {
 		return
 	}
@@ -53,7 +53,9 @@ func (c *confirmation) mayHaveRestarted() bool {
 
 // replayEarlierRequests decides again about the suspects that only a fresh server has cleared. It returns false if there are none.
 func (c *confirmation) replayEarlierRequests(ctx context.Context) (hasReplayed bool) {
-	if c.options.Fresh == nil {
+	// A baseline counts errors under load in another way; see compareErrors. Against a file, only a replay has the load of the main run.
+	hasBaseline := c.options.Baseline != nil
+	if c.options.Fresh == nil && hasBaseline {
 		return false
 	}
 
@@ -65,6 +67,9 @@ func (c *confirmation) replayEarlierRequests(ctx context.Context) (hasReplayed b
 		}
 
 		replay, afterwards := main.replayFor(round)
+		if !hasBaseline {
+			afterwards.Cases = nil
+		}
 		c.announce(replay, "to see whether earlier requests cause a suspected change")
 
 		c.stopServers()

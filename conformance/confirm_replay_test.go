@@ -6,7 +6,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/conformance/engine/suspect"
+	"github.com/nacos-tck/nacos-tck/decision/suspect"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

@@ -11,10 +11,10 @@
 //  2. A case that differs is sent again to the same server, unless many routes share its change (judge.DecideCompared). What any
 //     attempt has shown becomes a difference in the event log.
 //  3. Each check gets its own verdict, from its requirement or the recordings of Nacos. Differences play no part in that verdict.
-//  4. reports.Assemble applies known failures, the failures of the baseline, cleared suspects and accepted differences. It groups the
+//  4. decision.Assemble applies known failures, the failures of the baseline, cleared suspects and accepted differences. It groups the
 //     remaining findings into entries.
 //  5. The first server gets the failed scenarios again, and missing answers are fetched (confirm.go).
-//  6. A sample of each entry runs on fresh servers of both builds (suspect.List.Next and suspect.Decide).
+//  6. A sample of each entry runs on fresh servers of both builds (suspect.List.Next and decision.Decide).
 //  7. What only a fresh server has cleared runs again after the same earlier requests (suspect.List.NextReplay).
 //  8. Errors under load, and lost ways, become further differences (baseline.File.NewErrors and lostWays).
 //

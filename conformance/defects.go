@@ -5,6 +5,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -21,7 +22,9 @@ func excuses(o Options, defects []requirements.KnownDefect) []reports.Expectatio
 	for _, d := range defects {
 		for _, check := range slices.Concat(d.Checks, d.AlsoFails) {
 			if !o.NamedDefects || !o.Names(check) {
-				known = append(known, asInBaseline(d.Excuse(versionToExcuse(o), check), o.Baseline)...)
+				excuse := d.Excuse(versionToExcuse(o), check)
+				excuse.IsOnlyOrdinary = !d.Severe
+				known = append(known, asInBaseline(excuse, o.Baseline)...)
 			}
 		}
 	}
@@ -55,8 +58,9 @@ func asInBaseline(excuse reports.Expectation, b *Baseline) (limited []reports.Ex
 		return []reports.Expectation{excuse}
 	}
 
+	excuse.IsOnlyOrdinary = false
 	for _, s := range b.file.Symptoms[excuse.Check] {
-		excuse.Symptom = s.Known()
+		excuse.Symptom = decision.Known(s)
 		limited = append(limited, excuse)
 	}
 	return limited

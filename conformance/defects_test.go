@@ -8,6 +8,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -21,7 +22,7 @@ func TestOnlyOfficialReleasesAreExcused(t *testing.T) {
 		}
 		known := excuses(Options{Options: o, Source: fixtures.NewRemote(&target)}, defects)
 		results := []reports.CheckResult{{ID: check, Verdict: verdict}}
-		reports.Apply(known, results)
+		decision.Apply(known, results)
 		return results[0].Expectation.Status
 	}
 	release := fixtures.Target{Version: "1.4.8", IsRelease: true}
@@ -56,7 +57,7 @@ func TestAKnownDefectHidesNoWorseFailureThanInTheBaseline(t *testing.T) {
 
 	for code, want := range map[string]reports.Status{"refused": reports.Expected, "lost": reports.Unexpected} {
 		results := []reports.CheckResult{{ID: check, Verdict: reports.Fail, Code: code}}
-		reports.Apply(known, results)
+		decision.Apply(known, results)
 		if got := results[0].Expectation.Status; got != want {
 			t.Errorf("%s: expected %s, found %s", code, want, got)
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/sequence"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/harm"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -166,7 +167,7 @@ func JudgeExploration(recording *reports.Recording) (*reports.Run, error) {
 	if log.Events, err = recording.Events(explore.Scenario); err != nil {
 		return nil, err
 	}
-	return reports.Assemble(explore.Evaluate(&log)), nil
+	return decision.Assemble(explore.Evaluate(&log)), nil
 }
 
 // explorePair is the environment of the target. It ends the run if either server stops responding.

@@ -57,7 +57,7 @@ func (o Options) hasPassedBefore(check string, planned []string) bool {
 
 	for _, requirement := range older {
 		id := requirement + variant
-		isKnown := slices.ContainsFunc(o.Expectations, func(e reports.Expectation) bool { return e.Covers(id) })
+		isKnown := slices.ContainsFunc(o.Expectations, func(e reports.Expectation) bool { return e.Verdict != reports.Pass && e.Covers(id) })
 		if isKnown || !slices.Contains(planned, id) {
 			return false
 		}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/test/golden"
@@ -42,7 +43,7 @@ func TestNewChecksCountAfterARenewal(t *testing.T) {
 		g.Expect(err).To(gomega.Succeed())
 		return known
 	}
-	g.Expect(os.WriteFile(file, []byte("target: a server\n"), 0o600)).To(gomega.Succeed())
+	g.Expect(os.WriteFile(file, []byte("about: Written by nacos-tck 0.3.0\n"), 0o600)).To(gomega.Succeed())
 	old := load()
 
 	g.Expect(runMutant(t, "config.publications-lost", newCheck, &fixtures.Expectations{}).Exit).To(gomega.Equal(reports.ExitFailed))
@@ -75,7 +76,7 @@ func runMutant(t *testing.T, mutant, check string, known *fixtures.Expectations)
 		if err != nil {
 			t.Fatal(err)
 		}
-		run = reports.Assemble(log)
+		run = decision.Assemble(log)
 	})
 	return run
 }

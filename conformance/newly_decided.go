@@ -55,6 +55,14 @@ func newlyDecided(o Options, plan reports.Plan) (all []reports.Expectation) {
 		excuse := excuseAsNewlyDecided(c.ID)
 		parts := o.ways.earlier.undecidedParts(c, earlier)
 
+		// Another set-up changes the data of all cases of the sweep, also of those that the file does not list.
+		isListed := slices.ContainsFunc(earlier, func(e reports.Expectation) bool { return e.Covers(c.ID) })
+		if o.Baseline == nil && c.Area == sweep.Area && isListed && o.ways.earlier.areReplaced {
+			ordinary := excuse
+			ordinary.IsOnlyOrdinary = true
+			all = append(all, ordinary)
+		}
+
 		switch {
 		case len(parts) == 0:
 		case o.Baseline == nil:

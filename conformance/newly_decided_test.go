@@ -6,6 +6,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/reports/checkid"
@@ -33,7 +34,7 @@ func TestOnlyChecksThatWereNotDecidedGetAWarning(t *testing.T) {
 		{refused, "", "unexpected", "wrong-content", 3, 1, 1},
 		{same, sweep.Area, "blocked", "with a name", 0, 0, 1},
 		{same, sweep.Area, "blocked", testcase.Ordinary, 0, 0, 0},
-		{replaced, sweep.Area, "refused", "with a name", 3, 1, 1},
+		{replaced, sweep.Area, "refused", "with a name", 0, 0, 0},
 		{refused, sweep.Area, "refused", "with a name", 0, 0, 1},
 	} {
 		exit := func(isEarlier bool, verdict reports.Verdict, name string) int {
@@ -41,7 +42,7 @@ func TestOnlyChecksThatWereNotDecidedGetAWarning(t *testing.T) {
 			o := Options{Expectations: []reports.Expectation{known}, ways: &runWays{earlier: c.setUps}}
 			plan := reports.Plan{Checks: []reports.PlannedCheck{{ID: "a", Area: c.area, Applies: true}}}
 
-			return reports.Assemble(&reports.Log{
+			return decision.Assemble(&reports.Log{
 				Plan: plan, Expectations: append(o.Expectations, newlyDecided(o, plan)...), End: &reports.End{},
 				Results: []reports.Result{{Check: "a", Verdict: verdict, Symptoms: []reports.Symptom{{Code: "wrong-content", Case: name}}}},
 			}).Exit
@@ -62,7 +63,7 @@ func TestAKnownRefusalDoesNotExcuseALostWrite(t *testing.T) {
 		o := Options{Expectations: []reports.Expectation{known}, ways: &runWays{}}
 		plan := reports.Plan{Checks: []reports.PlannedCheck{{ID: "a", Applies: true}}}
 
-		run := reports.Assemble(&reports.Log{
+		run := decision.Assemble(&reports.Log{
 			Plan: plan, Expectations: append(o.Expectations, newlyDecided(o, plan)...), End: &reports.End{},
 			Results: []reports.Result{{Check: "a", Verdict: reports.Fail, Symptoms: []reports.Symptom{{Code: "missing", Case: string(kind)}}}},
 		})

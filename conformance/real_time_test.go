@@ -6,6 +6,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -27,7 +28,7 @@ func expectNoFailure(t *testing.T, log *reports.Log, err error) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if run := reports.Assemble(log); run.Exit != reports.ExitExpected && run.Exit != reports.ExitInconclusive {
+	if run := decision.Assemble(log); run.Exit != reports.ExitExpected && run.Exit != reports.ExitInconclusive {
 		t.Errorf("expected no failure, found exit code %d with %+v", run.Exit, run.Summary)
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -23,7 +24,7 @@ func TestTheExcuseForOneFieldOfAPushCoversNoOtherField(t *testing.T) {
 			o.Select = []string{check}
 			log, err := Run(t.Context(), o)
 			g.Expect(err).To(Succeed())
-			g.Expect(reports.Assemble(log).Checks).To(ContainElement(HaveField("ID", check), &result))
+			g.Expect(decision.Assemble(log).Checks).To(ContainElement(HaveField("ID", check), &result))
 		})
 		return result
 	}
@@ -32,10 +33,10 @@ func TestTheExcuseForOneFieldOfAPushCoversNoOtherField(t *testing.T) {
 	withoutHeaders := resultOn("connection.null-headers")
 	withoutChecksum := resultOn("connection.push-without-checksum")
 
-	known := reports.Expecting(check, withoutHeaders.Observed())
-	g.Expect(reports.Unexcused(withoutHeaders, known)).To(BeEmpty())
-	g.Expect(reports.Unexcused(withoutChecksum, known)).To(ConsistOf(HaveField("Property", "serviceInfo.checksum")))
+	known := decision.Expecting(check, withoutHeaders.Observed())
+	g.Expect(decision.Unexcused(withoutHeaders, known)).To(BeEmpty())
+	g.Expect(decision.Unexcused(withoutChecksum, known)).To(ConsistOf(HaveField("Property", "serviceInfo.checksum")))
 
-	ofRelease070 := reports.Expecting(check, []reports.Symptom{{Code: "wrong-body", Case: "wrong-content"}})
-	g.Expect(reports.Unexcused(withoutChecksum, ofRelease070)).To(BeEmpty())
+	ofRelease070 := decision.Expecting(check, []reports.Symptom{{Code: "wrong-body", Case: "wrong-content"}})
+	g.Expect(decision.Unexcused(withoutChecksum, ofRelease070)).To(BeEmpty())
 }

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/conformance/engine/suspect"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/match"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/suites"
@@ -16,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/suites/cluster"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/decision/suspect"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/harm"
 	"github.com/nacos-tck/nacos-tck/fixtures/ways"
@@ -67,8 +67,8 @@ type Options struct {
 	// Catalogue is that of the file with the expectations: newer checks run, but do not change the exit code. If it is 0, all checks
 	// count without Expectations, and with them those that existed before files had this number.
 	Catalogue int
-	// WritesExpectations says that a file will be made from the run. Inconclusive checks then run again, as they do with Expectations,
-	// and the sweep sends each race in both orders.
+	// WritesExpectations says that a file will be made from the run. Checks then run again to find races, and the sweep sends each
+	// race in both orders.
 	WritesExpectations bool
 	// Sink stores the log during the run, Observer shows the progress. Both may be nil.
 	Sink     engine.Sink
@@ -236,7 +236,7 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 		o.Header.Statements = append(o.Header.Statements, o.Baseline.file.Statements(varyingOf(o))...)
 	}
 
-	expectations := slices.Concat(o.Expectations, excuses(o, defects), forEarlierFile(o, planned), newlySupported(o, plan, generated))
+	expectations := slices.Concat(o.rulesOfFile(), excuses(o, defects), forEarlierFile(o, planned), newlySupported(o, plan, generated))
 	log, err := engine.Run(client.WithQueues(ctx), engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
 		Expectations: expectations, Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,

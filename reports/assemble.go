@@ -8,10 +8,10 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
-// Assemble returns the outcome of a run from its log.
-func Assemble(log *Log) *Run {
+// NewRun returns the results of a log, without any decision about them. decision.Assemble returns the whole outcome.
+func NewRun(log *Log) *Run {
 	h := log.Header
-	run := &Run{
+	return &Run{
 		Schema: ReportSchema, Kind: h.Kind, Tool: h.Tool, Target: h.Target, Line: h.Line, Mode: h.Mode, Selection: h.Selection,
 		Command: h.Command, CommandEnd: h.CommandEnd, Environment: h.Environment, Start: h.Start, Preparation: h.Preparation, Seed: h.Seed,
 		Routes:       h.Routes,
@@ -22,47 +22,34 @@ func Assemble(log *Log) *Run {
 		Requirements: log.Plan.Requirements,
 		Canaries:     append([]Canary{}, log.Canaries...),
 	}
-	run.Unmatched = Apply(log.Expectations, run.Checks)
-	confirmation := confirmationOf(log)
-	if h.Kind == ChaosRun { // it repeats nothing on the new build, so package chaos has its own statements
-		run.clearByBase(confirmation, log.Expectations)
-		run.markUnexcused(slices.Concat(log.Expectations, confirmation.Excuses))
-	} else {
-		run.Statements = append(run.Statements, confirmation.statements()...)
-	}
-	if h.Baseline != nil {
-		run.addErrors(log.End)
-		run.compareWith(h.Baseline, log.Expectations, confirmation)
-	}
-	markBlocked(run.Checks)
-	addSteps(run, log)
-	run.Summary = summarize(run.Checks, h.Preparation+lasted(log))
-	run.Summary.Outcomes = run.total().outcomes()
-	run.Findings = run.findings()
-	run.Clients = run.clientResults()
-	for _, late := range log.Lateness {
-		run.WorstLateness = max(run.WorstLateness, seconds(late.Worst))
-	}
-	if log.End != nil {
-		run.Cleanup = log.End.Cleanup
-	}
-	run.Statements = slices.Concat(run.Statements, run.NewChecks(), run.newlyDecided(), run.knownDoubts(), run.unconfirmed())
-	run.Statements = slices.Concat(run.Statements, renewals(log.Expectations), clientStatements(run))
-	run.Exit = run.exit()
-	return run
 }
 
-// Complete returns the record that ends a log with all results. If the log has an end already, only its length and its exit code change.
-func Complete(log *Log, lasted time.Duration) End {
-	closed := *log
-	closed.End = &End{}
-	if log.End != nil {
-		*closed.End = *log.End
+// Describe adds all that follows from the decided results: the summary, the findings and the statements.
+func (r *Run) Describe(log *Log) {
+	markBlocked(r.Checks)
+	r.Races = log.Confirmation().Races
+	r.Statements = append(r.Statements, r.rareLosses()...)
+	if r.Kind != ChaosRun { // package chaos has its own statements
+		r.Statements = append(r.Statements, log.Confirmation().statements()...)
+	}
+	if b := log.Header.Baseline; b != nil {
+		r.Statements = slices.Concat(r.Statements, r.baselineStatements(b), b.withoutSymptoms(), b.withoutValues(), r.unusedStatements())
 	}
 
-	closed.End.Lasted = lasted
-	closed.End.Exit = Assemble(&closed).Exit
-	return *closed.End
+	addSteps(r, log)
+	r.Summary = summarize(r.Checks, log.Header.Preparation+lasted(log))
+	r.Summary.Outcomes = r.total().outcomes()
+	r.Findings = r.findings()
+	r.Clients = r.clientResults()
+	for _, late := range log.Lateness {
+		r.WorstLateness = max(r.WorstLateness, seconds(late.Worst))
+	}
+	if log.End != nil {
+		r.Cleanup = log.End.Cleanup
+	}
+
+	r.Statements = slices.Concat(r.Statements, r.NewChecks(), r.newlyDecided(), r.knownDoubts(), r.unconfirmed())
+	r.Statements = slices.Concat(r.Statements, renewals(log.Expectations), clientStatements(r))
 }
 
 func stopOf(log *Log) *RunStop {

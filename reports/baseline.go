@@ -5,9 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // BaselineRun names the earlier run that a run is compared with.
@@ -80,122 +78,9 @@ const (
 	LacksBaseline = "lacks-baseline"
 )
 
-// addErrors gives the new errors of the run to their checks.
-func (r *Run) addErrors(end *End) {
-	if end == nil || end.Errors == nil {
-		return
-	}
-
-	for _, d := range end.Errors.Differences {
-		if at := slices.IndexFunc(r.Checks, func(c CheckResult) bool { return c.ID == d.Check }); at >= 0 {
-			r.Checks[at].addDifferences([]Difference{d})
-		}
-	}
-}
-
-// compareWith makes the run fail for what has changed since the baseline, and for nothing else. The expectations have been applied.
-func (r *Run) compareWith(b *Baseline, expectations []Expectation, confirmation Confirmation) {
-	r.Baseline = new(b.Run)
-	r.Baseline.HasBase = confirmation.HasBase
-	r.Suspects = confirmation.Suspects
-	isStrict := slices.Contains(r.Selection.Tiers, "strict")
-	used := map[Acceptance]bool{}
-
-	for i := range r.Checks {
-		c := &r.Checks[i]
-		before := b.Verdicts[c.ID]
-		c.Select = "--select " + c.ID // the command has the other flags, which must be those of the baseline
-		c.Expectation = b.standingAgainstOld(*c)
-		c.addDifferences(c.differenceOfVerdict(before, expectations))
-		c.applyDecisions(confirmation.suspectsOf(c.ID))
-		if c.Expectation.Status == Unexpected {
-			c.BaselineSymptoms = b.Symptoms[c.ID]
-		}
-		if c.Baseline == nil {
-			c.listFindings()
-			continue
-		}
-
-		for j := range c.Baseline.Differences {
-			d := &c.Baseline.Differences[j]
-			accepting := changes.Accepting(*d, b.Accepted)
-			for _, a := range accepting {
-				d.Accepted = a.Reason
-				used[a] = true
-			}
-			d.Fails = len(accepting) == 0 && (d.Kind == ChangedBehaviour || isStrict)
-		}
-		c.doubtUndecided()
-		c.listFindings()
-		c.failForDifferences()
-	}
-
-	unused := lists.Filter(b.Accepted, func(a Acceptance) bool { return !used[a] })
-	r.UntestedAcceptances = r.untested(b, unused)
-
-	markBlocked(r.Checks) // the statements count the findings
-	r.Statements = slices.Concat(r.Statements, r.baselineStatements(b), b.withoutSymptoms(), b.withoutValues(), r.unusedStatements(unused))
-}
-
-// differenceOfVerdict returns the changes of a verdict that are no failures by themselves.
-func (c *CheckResult) differenceOfVerdict(before Verdict, expectations []Expectation) []Difference {
-	// A known defect need not show in every run. The cases of a check of the sweep say more exactly what has changed.
-	mayPass := slices.ContainsFunc(expectations, func(e Expectation) bool { return e.MayPass && e.Covers(c.ID) })
-	hasCases := c.Baseline != nil && c.Baseline.Compared+c.Baseline.NotSent > 0
-
-	// A known failure of a permission does not excuse an API that asks for no login at all.
-	hasApplied := before == Pass || (before == Fail && c.Obstacle == ObstacleOpenAPI)
-
-	switch {
-	case hasApplied && c.Verdict == Inapplicable && c.Code != NoRequest && !c.cannotBeCompared():
-		return []Difference{{
-			Case: c.ID, Kind: ChangedBehaviour, Cause: "A check that has passed no longer applies", Detail: c.Reason, Value: c.Code,
-			IsInapplicable: true, IsOpenAccess: c.Obstacle == ObstacleOpenAPI, Route: c.OpenRoute,
-		}}
-	case failed(before) && c.Verdict == Pass && !mayPass && !hasCases:
-		return []Difference{{Case: c.ID, Kind: FailureGone, Cause: "A check no longer fails", Detail: c.Sentence, Value: string(Pass)}}
-	}
-	return nil
-}
-
-// cannotBeCompared reports whether the run, and not the server, keeps a check from applying: the check is not selected,
-// it now has other cases than the baseline, or the flags allow no server with other settings.
-func (c CheckResult) cannotBeCompared() bool {
-	const sweepArea = "sweep"
-	hasOtherCases := c.Baseline != nil && c.Baseline.NotInBaseline+c.Baseline.NotSent > 0
-	return c.Unselected || hasOtherCases || (c.Area == sweepArea && c.Obstacle == ObstacleSetting)
-}
-
-// hasOnlyKeptAnswers reports whether a run without a baseline has no verdict, but has made a baseline.
-func (r *Run) hasOnlyKeptAnswers() bool {
+// HasOnlyKeptAnswers reports whether a run without a baseline has no verdict, but has made a baseline.
+func (r *Run) HasOnlyKeptAnswers() bool {
 	return r.Baseline == nil && r.Summary.Ran() == 0 && slices.ContainsFunc(r.Checks, func(c CheckResult) bool { return c.Code == AnswersKept })
-}
-
-// addDifferences also makes the comparison a copy, because it belongs to the log.
-func (c *CheckResult) addDifferences(more []Difference) {
-	if c.Baseline == nil && len(more) == 0 {
-		return
-	}
-
-	var copied BaselineComparison
-	if c.Baseline != nil {
-		copied = *c.Baseline
-	}
-	copied.Differences = slices.Concat(copied.Differences, more)
-	c.Baseline = &copied
-}
-
-// doubtUndecided keeps an excused failure from hiding the undecided cases of its check.
-func (c *CheckResult) doubtUndecided() {
-	isExcused := c.Expectation.Excuse == ExcuseFailedInBaseline || c.Expectation.Excuse == ExcuseCleared
-	if c.Baseline.Undecided == 0 || !isExcused {
-		return
-	}
-
-	c.Verdict = Inconclusive
-	c.Reason = "the server was too slow for " + number(c.Baseline.Undecided, "case")
-	c.Deviation = nil
-	c.Expectation = Standing{Status: Unexpected}
 }
 
 // baselineStatements say what the runs could compare, and what not.
@@ -221,7 +106,7 @@ func (r *Run) baselineStatements(b *Baseline) []Statement {
 		switch {
 		case c.Expectation.Excuse == ExcuseNoResultInBaseline:
 			newChecks++
-			checks = append(checks, fmt.Sprintf("%s is %s, and %s: %s", c.ID, c.Verdict, noResultInBaseline, c.found()))
+			checks = append(checks, fmt.Sprintf("%s is %s, and %s: %s", c.ID, c.Verdict, c.Expectation.Reason, c.found()))
 		case before == "" && groupOf(c) != "" && !hasCases:
 			newChecks++
 		case before != "" && isLeftOut && r.Stop == nil && !(b.Run.IsNarrowed && c.isUnselected()):
@@ -233,7 +118,7 @@ func (r *Run) baselineStatements(b *Baseline) []Statement {
 	all := []Statement{{
 		Topic: "baseline", Kind: StatementSummary,
 		Text: fmt.Sprintf("Compared with the baseline %s of %s UTC, in %s: %s.", b.Run.Target.title(), b.Run.Start.UTC().Format("2006-01-02 15:04"),
-			number(sum.Compared, "case"), r.countChanges()),
+			Number(sum.Compared, "case"), r.countChanges()),
 	}}
 	if r.Stop != nil && slices.ContainsFunc(r.changes(), entry.Fails) {
 		all = append(all, Statement{
@@ -247,7 +132,7 @@ func (r *Run) baselineStatements(b *Baseline) []Statement {
 	var parts []string
 	add := func(count int, thing, rest string) {
 		if count > 0 {
-			parts = append(parts, number(count, thing)+rest)
+			parts = append(parts, Number(count, thing)+rest)
 		}
 	}
 
@@ -287,9 +172,9 @@ func (r *Run) unsentStatements(unsent int) []Statement {
 	slices.Sort(routes)
 	routes = slices.Compact(routes)
 
-	text := fmt.Sprintf("Not compared: %s that could not be sent, because the server refuses the set-up.", number(unsent, "case"))
+	text := fmt.Sprintf("Not compared: %s that could not be sent, because the server refuses the set-up.", Number(unsent, "case"))
 	if len(routes) > 0 {
-		text += fmt.Sprintf(" So %s had no case:", number(len(routes), "route"))
+		text += fmt.Sprintf(" So %s had no case:", Number(len(routes), "route"))
 	}
 	return []Statement{{Topic: "not-sent", Kind: StatementSummary, Text: text, Details: routes}}
 }

@@ -16,41 +16,15 @@ func (b *Baseline) withoutValues() []Statement {
 	}
 
 	text := fmt.Sprintf("The accepted changes allow any value for %s, also a wrong one. To renew them with the values of this build, repeat the run: "+
-		"nacos-tck conformance --baseline DIRECTORY --expectations FILE --write-expectations FILE", number(len(broad), "case"))
+		"nacos-tck conformance --baseline DIRECTORY --expectations FILE --write-expectations FILE", Number(len(broad), "case"))
 	return []Statement{{Topic: TopicBroadExcuses, Kind: StatementWarning, Text: text}}
 }
 
-// untested returns the acceptances whose cases the run may not have compared. No run shows that intermittent errors are gone.
-func (r *Run) untested(b *Baseline, all []Acceptance) []Acceptance {
-	isCompared := map[string]bool{}
-	hasOtherValue := map[[2]string]bool{}
-	for _, c := range r.Checks {
-		isCompared[c.ID] = b.Verdicts[c.ID] != "" && (c.Verdict == Pass || c.Verdict == Fail)
-		if c.Baseline == nil {
-			continue
-		}
-
-		for _, id := range c.Baseline.AcceptedCases {
-			isCompared[id] = true
-		}
-		for _, d := range c.Baseline.Differences {
-			hasOtherValue[[2]string{d.Case, d.Cause}] = true
-		}
-	}
-
-	for _, s := range r.Suspects {
-		if s.Decision == DecisionNotRepeated {
-			isCompared[s.Case] = false
-		}
-	}
-	return lists.Filter(all, func(a Acceptance) bool { return !isCompared[a.Case] && !hasOtherValue[[2]string{a.Case, a.Cause}] })
-}
-
 // unusedStatements returns the warnings about the acceptances that match no difference.
-func (r *Run) unusedStatements(unused []Acceptance) (all []Statement) {
+func (r *Run) unusedStatements() (all []Statement) {
 	const risk = ", because they could hide a later change."
 
-	tested := lists.Filter(unused, func(a Acceptance) bool { return !slices.Contains(r.UntestedAcceptances, a) })
+	tested := lists.Filter(r.UnusedAcceptances, func(a Acceptance) bool { return !slices.Contains(r.UntestedAcceptances, a) })
 	if len(tested) > 0 {
 		all = append(all, unusedStatement(tested, "Remove those cases"+risk))
 	}
@@ -68,7 +42,7 @@ func unusedStatement(unused []Acceptance, advice string) Statement {
 	s := Statement{
 		Topic: "unused-acceptances", Kind: StatementWarning,
 		Text: fmt.Sprintf("The expectations file has %s with %s that the run does not have. %s",
-			number(len(entries), "accepted change"), number(len(unused), "case"), advice),
+			Number(len(entries), "accepted change"), Number(len(unused), "case"), advice),
 	}
 	for _, a := range unused {
 		detail := strings.TrimSuffix(a.Case+": "+a.Cause+": "+a.Value, ": ")

@@ -19,7 +19,7 @@ func (r *Run) clientBaseStatements(b *Baseline) []Statement {
 		return all
 	}
 
-	text := "Not compared: " + number(len(undecided), "check") + " that neither build has decided."
+	text := "Not compared: " + Number(len(undecided), "check") + " that neither build has decided."
 	return append(all, Statement{Topic: "not-compared", Kind: StatementSummary, Text: text, Details: undecided})
 }
 

@@ -13,6 +13,8 @@ type entry struct {
 	changes.Entry
 	// Checks have the ids in Results.
 	Checks []CheckResult
+	// Decided says how the repetitions have confirmed the entry. It is empty if they have not.
+	Decided string
 	// sharesChecks is true if a check of this entry is in another failing entry too.
 	sharesChecks bool
 }
@@ -49,7 +51,9 @@ func (r *Run) changes() (entries []entry) {
 	groupRest := func(ids []string) []changes.Entry { return r.entriesOfChecks(checksOf(ids)) }
 
 	for _, e := range changes.List(r.differences(), results, groupRest) {
-		entries = append(entries, entry{Entry: e, Checks: checksOf(e.Results)})
+		shown := entry{Entry: e, Checks: checksOf(e.Results)}
+		shown.Decided = r.decidedAs(shown)
+		entries = append(entries, shown)
 	}
 
 	noteSharedChecks(entries)

@@ -37,7 +37,7 @@ func (e entry) AlsoAccepted() string {
 	if count == 0 {
 		return ""
 	}
-	return "The command writes " + number(count, "known failure") + " too: read why each of those checks fails."
+	return "The command writes " + Number(count, "known failure") + " too: read why each of those checks fails."
 }
 
 func (r *Run) acceptFlag() string {
@@ -86,7 +86,8 @@ func (c *CheckResult) keepFindings(isChosen map[findingKey]bool) {
 		return
 	}
 
-	c.addDifferences(nil)
+	c.Baseline = new(*c.Baseline) // the original belongs to the whole run
+	c.Baseline.Differences = slices.Clone(c.Baseline.Differences)
 	for i, d := range c.Baseline.Differences {
 		c.Baseline.Differences[i].Fails = d.Fails && isChosen[findingKey{c.ID, d.Case, d.Cause, d.Value}]
 	}

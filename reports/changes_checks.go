@@ -54,8 +54,11 @@ func titleOfChecks(p Problem) string {
 	}
 
 	var properties []string
-	for _, s := range Unexcused(first, Expecting(first.ID, first.BaselineSymptoms)) {
-		properties = append(properties, s.Property)
+	for _, s := range first.Observed() {
+		isOld := func(old Symptom) bool { return old.Code == s.Code && old.NarrowestCase() == s.NarrowestCase() }
+		if !s.IsUnproven && !slices.ContainsFunc(first.BaselineSymptoms, isOld) {
+			properties = append(properties, s.Property)
+		}
 	}
 	if len(properties) > 0 && !slices.Contains(properties, "") && len(p.Checks) == 1 {
 		return route + " no longer has a valid " + plaintext.SomeOf(properties, changes.MostInTitle)

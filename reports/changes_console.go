@@ -128,6 +128,9 @@ func (c *console) entry(e entry) {
 		flags += "; id " + e.IDs()[0]
 	}
 	c.out.WriteString(margin + plaintext.Line(e.Extent()+"; "+flags) + "\n")
+	if e.Decided != "" {
+		c.line("%s%s", margin, e.Decided)
+	}
 }
 
 func (c *console) explainEntry(e entry) {
@@ -139,6 +142,9 @@ func (c *console) explainEntry(e entry) {
 	c.field("case", plaintext.Line(e.Case()))
 	c.field("found", plaintext.Line(e.Proof(4*width)))
 	c.field("extent", e.Extent())
+	if e.Decided != "" {
+		c.field("decided", e.Decided)
+	}
 	if reason := e.Differences[0].Accepted; reason != "" {
 		c.field("accepted", reason)
 	}

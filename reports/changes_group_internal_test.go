@@ -141,7 +141,7 @@ func TestTheRepetitionsDecideOnANewName(t *testing.T) {
 	lost := changed("Get", "Get", "a", "1", "")
 	for name, title := range map[string]string{"b": "Get has renamed a to b", "": "Get no longer returns a"} {
 		log := gateLog(renamed("c", lost))
-		repeated := Suspect{Check: "cases", Case: lost.Case, Cause: lost.Cause, Value: lost.Value, RenamedTo: name, Decision: DecisionChanged}
+		repeated := Suspect{Check: "cases", Case: lost.Case, Cause: lost.Cause, Value: lost.Value, RenamedTo: name, Decision: DecisionFailed}
 		log.End.Confirmation = &Confirmation{Suspects: []Suspect{repeated}}
 		NewWithT(t).Expect(sentencesOf(log)).To(ConsistOf(title))
 	}

@@ -96,6 +96,7 @@ func (e entry) markdown(run *Run) string {
 	if causes := e.Causes(); len(causes) > 1 {
 		fmt.Fprintf(&b, "- Includes: %s\n", prose(plaintext.Cut(strings.Join(causes, "; "), longestCommand)))
 	}
+	item("Decided", e.Decided)
 	item("Routes", plaintext.List(e.Routes(), ", ", mostListed))
 	item("Checks", plaintext.List(idsOf(e.Checks), ", ", mostListed))
 	item("To repeat it", e.Again(run))

@@ -75,11 +75,11 @@ func (r *Run) countChanges() string {
 	case failing+others == 0:
 		return "no answer has changed"
 	case failing == 0:
-		return number(others, "change") + ", and none fails the run"
+		return Number(others, "change") + ", and none fails the run"
 	case others == 0:
-		return number(failing, "change")
+		return Number(failing, "change")
 	}
-	return fmt.Sprintf("%s, and %d more without effect on the verdict", number(failing, "change"), others)
+	return fmt.Sprintf("%s, and %d more without effect on the verdict", Number(failing, "change"), others)
 }
 
 // Routes returns the routes of the cases, the most frequent first.
@@ -105,12 +105,12 @@ func (e entry) Extent() string {
 	case len(cases) == 0:
 		return Problem{Checks: e.Checks}.extent() + e.Checks[0].codeSuffix()
 	case len(e.Routes()) == 0 || e.Differences[0].IsInapplicable:
-		return number(len(cases), "check")
+		return Number(len(cases), "check")
 	}
 
-	text := number(len(cases), "case") + " of " + number(len(e.Routes()), "route")
+	text := Number(len(cases), "case") + " of " + Number(len(e.Routes()), "route")
 	if len(e.Checks) > 0 {
-		text += ", and " + number(len(e.Checks), "check")
+		text += ", and " + Number(len(e.Checks), "check")
 	}
 	return text
 }
@@ -295,7 +295,7 @@ func (e entry) Also(most int) []string {
 	}
 
 	if ids := e.explainedChecks(); len(ids) > 0 {
-		sentences = append(sentences, "This probably makes "+number(len(ids), "check")+" fail: "+plaintext.SomeOf(ids, changes.MostInTitle))
+		sentences = append(sentences, "This probably makes "+Number(len(ids), "check")+" fail: "+plaintext.SomeOf(ids, changes.MostInTitle))
 	}
 	return sentences
 }

@@ -35,7 +35,7 @@ func (c *Cleanup) Failures() (sentences []string) {
 		return nil
 	}
 	for _, l := range c.Left {
-		text := fmt.Sprintf("The clean-up could not %s (%s)", l.Description, number(l.Count, "time"))
+		text := fmt.Sprintf("The clean-up could not %s (%s)", l.Description, Number(l.Count, "time"))
 		if l.Reason != "" {
 			text += ": " + l.Reason
 		}

@@ -20,7 +20,8 @@ type Named struct {
 }
 
 // ReadRun reads the outcome of an earlier run: its report.json, or else its event log, in a directory or by name.
-func ReadRun(path string) (*Run, error) {
+// assemble makes the outcome of an event log; see decision.Assemble.
+func ReadRun(path string, assemble func(*Log) *Run) (*Run, error) {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		directory := path
 		path = filepath.Join(directory, JSONFile)
@@ -29,7 +30,7 @@ func ReadRun(path string) (*Run, error) {
 		}
 	}
 	if filepath.Ext(path) == filepath.Ext(LogFile) {
-		return readLogAsRun(path)
+		return readLogAsRun(path, assemble)
 	}
 	text, err := inputfile.ReadText(path, maxReportSize)
 	if err != nil {
@@ -51,13 +52,13 @@ func ReadRun(path string) (*Run, error) {
 }
 
 // readLogAsRun returns the outcome that a log contains, without evaluating it again.
-func readLogAsRun(path string) (*Run, error) {
+func readLogAsRun(path string, assemble func(*Log) *Run) (*Run, error) {
 	recording, err := OpenRecording(path)
 	if err != nil && !errors.Is(err, ErrTruncated) {
 		return nil, err
 	}
 	defer recording.Close()
-	return Assemble(recording.Log), nil
+	return assemble(recording.Log), nil
 }
 
 // Comparison is what several runs say about several servers.

@@ -11,6 +11,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -21,7 +22,7 @@ func runOf(day int, version string, verdicts ...reports.Verdict) *reports.Run {
 	for i, v := range verdicts {
 		add(log, "area", reports.Must, reports.Result{Check: "area." + string(rune('a'+i)) + ".v1", Verdict: v, Reason: "found " + string(v)})
 	}
-	return reports.Assemble(log)
+	return decision.Assemble(log)
 }
 
 func TestCompareServersAndDays(t *testing.T) {
@@ -49,7 +50,7 @@ func TestCompareServersAndDays(t *testing.T) {
 // TestReadOldReports reads the reports that the first release wrote, damaged ones, and other files.
 func TestReadOldReports(t *testing.T) {
 	g := NewWithT(t)
-	run, err := reports.ReadRun(unpacked(t, "testdata/first-release-report.json.gz"))
+	run, err := reports.ReadRun(unpacked(t, "testdata/first-release-report.json.gz"), decision.Assemble)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(run.Summary.Verdicts[reports.Pass]).To(Equal(122))
 	for form := range renderings {
@@ -64,10 +65,10 @@ func TestReadOldReports(t *testing.T) {
 		`{}`: "expected a report of schema 1",
 	} {
 		g.Expect(os.WriteFile(path, []byte(text), 0o600)).To(Succeed())
-		_, err := reports.ReadRun(dir)
+		_, err := reports.ReadRun(dir, decision.Assemble)
 		g.Expect(err).To(MatchError(ContainSubstring(want)))
 	}
-	_, err = reports.ReadRun(filepath.Join(dir, "none"))
+	_, err = reports.ReadRun(filepath.Join(dir, "none"), decision.Assemble)
 	g.Expect(err).To(MatchError(ContainSubstring("expected the directory or the report.json of a run")))
 }
 

@@ -111,7 +111,7 @@ func (c *Comparison) WriteMarkdown(w io.Writer) error {
 		if s.Before == nil {
 			continue
 		}
-		fmt.Fprintf(&b, "\n#### %s since %s: %s\n\n", plaintext.Code(s.Name), s.Before.Start.UTC().Format(time.DateOnly), number(len(s.Changes), "change"))
+		fmt.Fprintf(&b, "\n#### %s since %s: %s\n\n", plaintext.Code(s.Name), s.Before.Start.UTC().Format(time.DateOnly), Number(len(s.Changes), "change"))
 		for i, change := range s.Changes {
 			if b.Len() > mostMarkdown/2 {
 				fmt.Fprintf(&b, "- and %d more\n", len(s.Changes)-i)
@@ -124,7 +124,7 @@ func (c *Comparison) WriteMarkdown(w io.Writer) error {
 		return !slices.ContainsFunc(r.Cells, func(s share) bool { return s.Passed < s.Ran })
 	})
 	if len(unmet) > 0 {
-		fmt.Fprintf(&b, "\n<details><summary>%s that a %s does not meet</summary>\n\n", number(len(unmet), "requirement"), c.kind().subject())
+		fmt.Fprintf(&b, "\n<details><summary>%s that a %s does not meet</summary>\n\n", Number(len(unmet), "requirement"), c.kind().subject())
 		c.writeTable(&b, "requirement", unmet, mostMarkdown)
 		b.WriteString("\n</details>\n")
 	}
@@ -234,7 +234,7 @@ func (c *Comparison) areas() []comparedArea {
 // WriteHTML writes the comparison as a page that needs no other files.
 func (c *Comparison) WriteHTML(w io.Writer) error {
 	return page.Page{
-		Title:   "Conformance of " + number(len(c.Servers), c.kind().subject()),
+		Title:   "Conformance of " + Number(len(c.Servers), c.kind().subject()),
 		Content: reportContent.Lookup("comparison"), Script: reportScript,
 		Data: struct {
 			Kind        RunKind

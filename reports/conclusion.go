@@ -25,9 +25,9 @@ func (r *Run) Conclusion() string {
 // counts returns the numbers of the checks that ran, which add up: "251 of 514 checks passed, 263 failed".
 func (r *Run) counts() string {
 	total := r.total()
-	parts := []string{fmt.Sprintf("%d of %s passed", total.Counts[passed], number(total.Checks, "check"))}
+	parts := []string{fmt.Sprintf("%d of %s passed", total.Counts[passed], Number(total.Checks, "check"))}
 	if r.Baseline != nil && r.Exit == ExitExpected && total.Counts[passed] == 0 { // "0 passed" would contradict the verdict above it
-		parts[0] = number(total.Checks, "check") + " compared"
+		parts[0] = Number(total.Checks, "check") + " compared"
 	}
 
 	for _, g := range total.groups() {
@@ -38,7 +38,7 @@ func (r *Run) counts() string {
 		}
 	}
 	if outdated := r.Summary.Expectations[Stale]; outdated > 0 {
-		return strings.Join(parts, ", ") + "; " + number(outdated, "outdated known failure")
+		return strings.Join(parts, ", ") + "; " + Number(outdated, "outdated known failure")
 	}
 	return strings.Join(parts, ", ")
 }
@@ -61,7 +61,7 @@ func (r *Run) expectedFailures() (parts []string) {
 	}
 
 	if known > 0 {
-		parts = append(parts, number(known, "known failure"))
+		parts = append(parts, Number(known, "known failure"))
 	}
 	if cleared > 0 && r.Kind == ChaosRun {
 		parts = append(parts, fmt.Sprintf("%d cleared by the old build", cleared))
@@ -74,7 +74,8 @@ func (r *Run) expectedFailures() (parts []string) {
 	return parts
 }
 
-func number(count int, thing string) string {
+// Number returns a count with its noun: "1 case", "2 cases".
+func Number(count int, thing string) string {
 	if count != 1 {
 		thing += "s"
 	}
@@ -98,7 +99,7 @@ func (r *Run) doubts() []string {
 	} else if r.Stop != nil {
 		doubts = append(doubts, "not complete: "+plaintext.Line(r.Stop.Reason))
 	}
-	if r.hasOnlyKeptAnswers() {
+	if r.HasOnlyKeptAnswers() {
 		doubts = append(doubts, "nothing was compared: the answers of this run are kept for a later run with --baseline")
 	} else if r.Summary.Ran() == 0 && r.Upgrade == nil { // the summary of an upgrade says how far it came
 		doubts = append(doubts, "no check ran: nothing was tested")

@@ -114,3 +114,8 @@ func (s *Statement) addLaterFields() {
 		}
 	}
 }
+
+// IsNewCheckOfEarlierLog reports whether a log up to release 0.6.0 means ExcuseNewCheck, which it lacks.
+func (e Expectation) IsNewCheckOfEarlierLog() bool {
+	return e.Excuse == "" && e.Reason == ReasonNewCheck
+}

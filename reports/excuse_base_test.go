@@ -6,6 +6,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -22,8 +23,8 @@ func failedOnBoth(onNew, onOld []reports.Symptom) *reports.Log {
 
 	log.End = &reports.End{Confirmation: &reports.Confirmation{
 		HasBase:  true,
-		Suspects: []reports.Suspect{{Check: lossCheck, Decision: reports.DecisionVaries}},
-		Excuses:  reports.Expecting(lossCheck, onOld),
+		Suspects: []reports.Suspect{{Check: lossCheck, Decision: reports.DecisionKnown}},
+		Excuses:  decision.Expecting(lossCheck, onOld),
 	}}
 	return log
 }
@@ -43,11 +44,11 @@ func TestOnlyTheSymptomsOfTheOldBuildClearAChaosRun(t *testing.T) {
 		"the old build passes": {onNew: symptoms{late}, exit: reports.ExitFailed},
 	} {
 		log := failedOnBoth(c.onNew, c.onOld)
-		for _, e := range reports.Expecting(lossCheck, c.inFile) {
+		for _, e := range decision.Expecting(lossCheck, c.inFile) {
 			log.Append(e)
 		}
 
-		run := reports.Assemble(log)
+		run := decision.Assemble(log)
 
 		g := NewWithT(t)
 		g.Expect(run.Exit).To(Equal(c.exit), name)
@@ -57,7 +58,7 @@ func TestOnlyTheSymptomsOfTheOldBuildClearAChaosRun(t *testing.T) {
 
 func TestAPassedChaosReportHasTheVerdictThenItsLimitsThenKnownDefects(t *testing.T) {
 	loss := []reports.Symptom{lostItems(2)}
-	run := reports.Assemble(failedOnBoth(loss, loss))
+	run := decision.Assemble(failedOnBoth(loss, loss))
 	run.Timelines = chaosRun("node 0").Timelines
 	run.Statements = []reports.Statement{
 		{Topic: reports.TopicKnownFailuresMet, Kind: reports.StatementSummary, Text: "Known defects have occurred."},

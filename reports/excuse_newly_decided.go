@@ -5,14 +5,6 @@ import "fmt"
 // ReasonNewlyDecided is the reason of an expectation with ExcuseNewlyDecided.
 const ReasonNewlyDecided = "the release that wrote the expectations file could not decide the check"
 
-// excusesAnyResult reports whether an expectation for a newly decided check overrules the entries of its file. If it is only about
-// some symptoms, or about a pass, it only keeps those entries from being outdated.
-func (e Expectation) excusesAnyResult(c CheckResult) bool {
-	isWhole := e.Symptom == KnownSymptom{} && e.Verdict == ""
-	isOutdated := c.Expectation.Status == Stale && e.Symptom.Code == ""
-	return e.Excuse == ExcuseNewlyDecided && e.Check == c.ID && (isWhole || isOutdated)
-}
-
 // newlyDecided returns the warning about checks whose results an earlier expectations file cannot know, or none.
 func (r *Run) newlyDecided() []Statement {
 	var failures, passes []string
@@ -31,6 +23,6 @@ func (r *Run) newlyDecided() []Statement {
 
 	text := fmt.Sprintf("The release that wrote your expectations file could not decide %s with another result now: %d with a pass, and %d without. "+
 		"Such checks change the exit code only after you renew the file with --write-expectations.",
-		number(len(failures)+len(passes), "check"), len(passes), len(failures))
+		Number(len(failures)+len(passes), "check"), len(passes), len(failures))
 	return []Statement{{Topic: "newly-decided", Kind: StatementWarning, Text: text, Details: append(failures, passes...)}}
 }

@@ -1,9 +1,7 @@
 package reports
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/lists"
@@ -27,108 +25,17 @@ func (c CheckResult) isExcusedAsNew() bool {
 	return c.Expectation.Excuse == ExcuseNewCheck || c.Expectation.Excuse == ExcuseNewlyDecided
 }
 
+// NoLongerApplies is the reason code of a check that has passed before, and is now inapplicable or unsupported.
+const NoLongerApplies = "no-longer-applies"
+
 // CodeUnreachable is the reason code of a check that is inconclusive because the server may be unable to reach nacos-tck.
 const CodeUnreachable = "unreachable"
-
-func (c CheckResult) isUnreachable() bool {
-	return c.Verdict == Inconclusive && c.Code == CodeUnreachable
-}
-
-// Apply compares the checks with the expectations. It returns the patterns that match no check.
-func Apply(expectations []Expectation, checks []CheckResult) (unmatched []string) {
-	for i := range checks {
-		c := &checks[i]
-		c.failIfLost(expectations)
-
-		c.Expectation = standingOf(*c, expectations)
-		if c.Expectation.Status != Expected && c.Verdict != HarnessError {
-			c.Expectation = standingIfNew(*c, expectations)
-		}
-	}
-	unmatched = []string{}
-	for _, e := range expectations {
-		if e.Verdict != Pass && !slices.ContainsFunc(checks, func(c CheckResult) bool { return e.Covers(c.ID) }) {
-			unmatched = append(unmatched, e.Check)
-		}
-	}
-	return slices.Compact(unmatched)
-}
-
-// standingIfNew overrules the standing of a check whose result the expectations file cannot know.
-func standingIfNew(c CheckResult, expectations []Expectation) Standing {
-	for _, e := range expectations {
-		switch {
-		case e.Check == c.ID && e.excuse() == ExcuseNewCheck:
-			return Standing{Status: Expected, Excuse: ExcuseNewCheck, Reason: ReasonNewCheck}
-		case e.excusesAnyResult(c):
-			return Standing{Status: Expected, Excuse: ExcuseNewlyDecided, Reason: ReasonNewlyDecided}
-		}
-	}
-	return c.Expectation
-}
-
-// standingOf reads the expectations of a check in their order, until they excuse all its symptoms or demand another verdict.
-func standingOf(c CheckResult, expectations []Expectation) Standing {
-	covering := lists.Filter(expectations, func(e Expectation) bool { return e.Covers(c.ID) && e.Verdict != Pass })
-	if at := slices.IndexFunc(covering, func(e Expectation) bool { return e.explainsDoubt(c) }); at >= 0 {
-		return Standing{Status: Expected, Excuse: ExcuseKnownOutcome, Reason: covering[at].Reason, Link: covering[at].Link}
-	}
-
-	var own []Expectation
-	for _, e := range covering {
-		if !e.MayPass && !e.hasVerdict(c.Verdict) && !e.yieldsToOther(c, covering) {
-			return Standing{Status: statusWithOtherVerdict(c), Reason: e.Reason, Link: e.Link}
-		}
-
-		own = append(own, e)
-		if len(Unexcused(c, own)) == 0 {
-			isDefect := e.MayPass && e.Finding == "" && e.Excuse != ExcuseNewlyDecided
-			return Standing{Status: Expected, Excuse: e.excuse(), Reason: e.Reason, Link: e.Link, KnownDefect: isDefect}
-		}
-	}
-
-	hasKnownSymptoms := slices.ContainsFunc(own, func(e Expectation) bool { return e.Symptom.Code != "" })
-	switch {
-	case failed(c.Verdict) && hasKnownSymptoms:
-		return Standing{Status: Unexpected, NewSymptoms: describeSymptoms(Unexcused(c, own))}
-	case failed(c.Verdict), c.Verdict == Inconclusive, c.Verdict == HarnessError:
-		return Standing{Status: Unexpected}
-	}
-	return Standing{Status: Expected}
-}
-
-func (e Expectation) excuse() Excuse {
-	switch {
-	case e.Unconfirmed:
-		return ExcuseUnconfirmed
-	case e.Excuse == "" && e.Reason == ReasonNewCheck: // a log up to release 0.6.0
-		return ExcuseNewCheck
-	case e.Finding != "" && !failed(e.Verdict):
-		return ExcuseKnownOutcome
-	}
-	return cmp.Or(e.Excuse, ExcuseKnownFailure)
-}
 
 // IsFailure reports whether the verdict is fail, undeclared or untestable.
 func (v Verdict) IsFailure() bool { return failed(v) }
 
 // failed reports whether a verdict counts as a failure of the server.
 func failed(v Verdict) bool { return v == Fail || v == Undeclared || v == Untestable }
-
-// statusWithOtherVerdict is for a check that must fail, and lacks the expected verdict.
-func statusWithOtherVerdict(c CheckResult) Status {
-	switch v := c.Verdict; {
-	case v == NotRun, v == Inapplicable:
-		return Expected
-	case c.isUnreachable(): // earlier releases failed the check, or called it untestable
-		return Expected
-	case v == Pass && c.Deviation != nil: // earlier releases failed the check for the step that it now tolerates
-		return Expected
-	case v == Pass, v == Unsupported:
-		return Stale
-	}
-	return Unexpected
-}
 
 // Covers reports whether the pattern matches the id of the check, or a prefix of the id that ends before a dot.
 func (e Expectation) Covers(check string) bool {
@@ -173,8 +80,7 @@ func (r *Run) NewChecks() []Statement {
 
 	failures := len(lists.Filter(checks, func(c CheckResult) bool { return failed(c.Verdict) }))
 	text := newerSentence(failures, "fails", "fail") + newerSentence(len(details)-failures, "is inconclusive", "are inconclusive") +
-		"New checks change the exit code only after you renew the file with --write-expectations. " +
-		`If you wrote the file yourself and it has no key catalogue, add the line "format: 3".`
+		"New checks change the exit code only after you renew the file with --write-expectations."
 	if more := len(details) - mostDetails; more > 0 {
 		details = append(details[:mostDetails], fmt.Sprintf("and %d more", more))
 	}

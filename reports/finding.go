@@ -23,7 +23,7 @@ func (c *console) headlines(problems []Problem) {
 		checks += len(p.Checks)
 	}
 	if checks > 0 {
-		c.line("    and %s with %s", number(len(problems)-len(listed), "more finding"), number(checks, "check"))
+		c.line("    and %s with %s", Number(len(problems)-len(listed), "more finding"), Number(checks, "check"))
 	}
 	if len(problems) > 0 {
 		c.line("")
@@ -133,8 +133,8 @@ func runAgain(run *Run, check CheckResult) string {
 func (c CheckResult) codes() string {
 	all := []string{c.Code}
 	for _, s := range c.Symptoms {
-		if !slices.Contains(all, s.narrowestCode()) {
-			all = append(all, s.narrowestCode())
+		if !slices.Contains(all, s.NarrowestCode()) {
+			all = append(all, s.NarrowestCode())
 		}
 	}
 	return strings.Join(all, ", ")
@@ -178,10 +178,15 @@ func actualText(check CheckResult) string {
 	if check.Expectation.Status == Stale {
 		return fmt.Sprintf("%s, although it is listed as a known failure: remove it from the expectations file", check.Verdict)
 	}
+
+	text := plaintext.Continued(check.Reason)
 	if check.Expectation.NewSymptoms != "" {
-		return plaintext.Continued(check.Reason) + "\nThe known failure of this check does not cover: " + check.Expectation.NewSymptoms
+		text += "\nThe known failure of this check does not cover: " + check.Expectation.NewSymptoms
 	}
-	return plaintext.Continued(check.Reason)
+	if check.Expectation.Decided != "" && check.Expectation.Status == Unexpected {
+		text += "\nIt has " + check.Expectation.Decided
+	}
+	return text
 }
 
 func expectationReason(check CheckResult) string {
@@ -201,7 +206,7 @@ func evidence(check CheckResult, width int) []string {
 			continue
 		}
 		if left > 0 {
-			lines = append(lines, fmt.Sprintf("(%s in the JSON report)", number(left, "more event")))
+			lines = append(lines, fmt.Sprintf("(%s in the JSON report)", Number(left, "more event")))
 			left = 0
 		}
 		if i == decisive {

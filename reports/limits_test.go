@@ -8,11 +8,11 @@ import (
 
 func TestJunkIsRefused(t *testing.T) {
 	inputtest.RefusesJunk(t, "report.json", func(path string) error {
-		_, err := ReadRun(path)
+		_, err := ReadRun(path, Assemble)
 		return err
 	})
 	inputtest.RefusesJunk(t, "events.ndjson", func(path string) error {
-		_, err := ReadRun(path)
+		_, err := ReadRun(path, Assemble)
 		return err
 	})
 }

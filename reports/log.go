@@ -1,8 +1,8 @@
 // Package reports has the results of a run, its event log, and the reports for people, programs and CI that are made from the log.
 // It does not depend on Nacos.
 //
-// What a run says besides verdicts is a Statement. Checks with the same Deviation have one finding. Unexcused decides for all kinds of
-// run whether the symptoms of a failure are known.
+// What a run says besides verdicts is a Statement. Checks with the same Deviation have one finding.
+// The package decides nothing: whether a failure counts is up to package decision.
 package reports
 
 import (

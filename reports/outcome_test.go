@@ -8,6 +8,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -39,7 +40,7 @@ func TestStandings(t *testing.T) {
 			if c.expectation != nil {
 				all = append(all, *c.expectation)
 			}
-			NewWithT(t).Expect(reports.Apply(all, checks)).To(BeEmpty())
+			NewWithT(t).Expect(decision.Apply(all, checks)).To(BeEmpty())
 			NewWithT(t).Expect(checks[0].Expectation.Status).To(Equal(c.want))
 		})
 	}
@@ -48,7 +49,7 @@ func TestStandings(t *testing.T) {
 func TestUnmatchedExpectations(t *testing.T) {
 	checks := []reports.CheckResult{{ID: "a.b.v1", Verdict: reports.Fail}}
 	all := []reports.Expectation{{Check: "a.b.v"}, {Check: "*.v2"}, {Check: "a.b.v1"}, {Check: "*b*"}, {Check: "*.v1*x"}}
-	NewWithT(t).Expect(reports.Apply(all, checks)).To(Equal([]string{"a.b.v", "*.v2", "*.v1*x"}))
+	NewWithT(t).Expect(decision.Apply(all, checks)).To(Equal([]string{"a.b.v", "*.v2", "*.v1*x"}))
 }
 
 func TestExitCodes(t *testing.T) {
@@ -91,9 +92,9 @@ func TestExitCodes(t *testing.T) {
 			if c.change != nil {
 				c.change(log)
 			}
-			NewWithT(t).Expect(reports.Assemble(log).Exit).To(Equal(c.want))
+			NewWithT(t).Expect(decision.Assemble(log).Exit).To(Equal(c.want))
 			if log.End != nil {
-				NewWithT(t).Expect(reports.Complete(log, time.Second)).To(Equal(reports.End{Lasted: time.Second, Exit: c.want}))
+				NewWithT(t).Expect(decision.Complete(log, time.Second)).To(Equal(reports.End{Lasted: time.Second, Exit: c.want}))
 			}
 		})
 	}

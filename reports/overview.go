@@ -164,7 +164,7 @@ const markKnown = "known"
 func (r *Run) overviews() []shownOverview {
 	hasFinding := map[string]bool{}
 	for _, c := range r.Checks {
-		if c.hasNewFailure() {
+		if c.IsNewFailure() {
 			hasFinding[c.Area] = true
 		}
 	}

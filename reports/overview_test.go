@@ -4,12 +4,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // chaosRun has a violation in the middle of a long scenario, and a text in all places.
 func chaosRun(text string) *reports.Run {
-	run := reports.Assemble(sample())
+	run := decision.Assemble(sample())
 	run.Kind, run.Timelines = reports.ChaosRun, []reports.TimelineResult{{Area: "kill", About: text, Overview: &reports.Overview{
 		Summary: text, Seconds: 1000, Violation: 300, Notes: []string{text},
 		Faults: []reports.Span{{From: 240, To: 269, Severity: reports.SpanFault, Text: text}},

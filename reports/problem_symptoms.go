@@ -5,15 +5,6 @@ import (
 	"fmt"
 )
 
-// markUnexcused sets the UnexcusedSymptoms of each new failure. The expectations have been applied.
-func (r *Run) markUnexcused(expectations []Expectation) {
-	for i, c := range r.Checks {
-		if c.hasNewFailure() {
-			r.Checks[i].UnexcusedSymptoms = Unexcused(c, expectations)
-		}
-	}
-}
-
 // symptoms describes each kind of the unexcused symptoms once, with the first scenario that has it. It is empty for a single kind.
 //
 // The details of a problem are those of one check. Without this list, a defect that fails every scenario would hide a defect that
@@ -49,5 +40,5 @@ func (s Symptom) describeIn(scenario string) string {
 	if s.Example == "" {
 		return fmt.Sprintf("in %s: %s", scenario, s)
 	}
-	return fmt.Sprintf("in %s: %s: %s", scenario, s.narrowestCode(), s.Example)
+	return fmt.Sprintf("in %s: %s: %s", scenario, s.NarrowestCode(), s.Example)
 }

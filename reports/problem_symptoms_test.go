@@ -6,6 +6,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -57,8 +58,8 @@ func TestAFindingListsEachUnexcusedSymptomOnce(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			log := chaosLog(c.scenarios...)
-			log.Expectations = []reports.Expectation{{Check: "chaos.read-back", Verdict: reports.Fail, MayPass: true, Symptom: knownTag.Known()}}
-			run := reports.Assemble(log)
+			log.Expectations = []reports.Expectation{{Check: "chaos.read-back", Verdict: reports.Fail, MayPass: true, Symptom: decision.Known(knownTag)}}
+			run := decision.Assemble(log)
 
 			g := NewWithT(t)
 			g.Expect(run.Findings).To(HaveExactElements(HaveField("Items", Equal(c.items))))
@@ -74,7 +75,7 @@ func TestReportsShowTheWholeExampleOfARareSymptom(t *testing.T) {
 	log := chaosLog([]reports.Symptom{lostBatch}, []reports.Symptom{lostBatch, rare})
 
 	var console strings.Builder
-	g.Expect(reports.WriteConsole(&console, reports.Assemble(log), reports.ConsoleOptions{})).To(Succeed())
+	g.Expect(reports.WriteConsole(&console, decision.Assemble(log), reports.ConsoleOptions{})).To(Succeed())
 
 	for _, text := range []string{console.String(), rendered(t, "summary.md", log), rendered(t, "report.html", log)} {
 		g.Expect(text).To(ContainSubstring("2 checks with 2 symptoms"))

@@ -7,6 +7,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -36,7 +37,7 @@ func blockedLog() *reports.Log {
 
 func TestBlockedChecksAreCountedBelowTheirCause(t *testing.T) {
 	g := NewWithT(t)
-	run := reports.Assemble(blockedLog())
+	run := decision.Assemble(blockedLog())
 	g.Expect(run.Summary.Outcomes).To(Equal(reports.Outcomes{Failed: 2, Blocked: 6, NotExamined: 1}))
 	g.Expect(run.Findings).To(HaveLen(4))
 	g.Expect(run.Findings[0].Title).To(Equal("The server lacks GET /b and GET /a"))
@@ -61,11 +62,11 @@ func TestBlockedChecksFailARunUnlessTheyAreListed(t *testing.T) {
 	for _, check := range []string{"area.own", "area.answer", "area.feature", "area.route*", "area.ended"} {
 		log.Expectations = append(log.Expectations, reports.Expectation{Check: check, Reason: "known"})
 	}
-	g.Expect(reports.Assemble(log).Exit).To(Equal(reports.ExitFailed))
+	g.Expect(decision.Assemble(log).Exit).To(Equal(reports.ExitFailed))
 	for _, check := range []string{"area.first", "area.second"} {
 		log.Expectations = append(log.Expectations, reports.Expectation{Check: check, Verdict: reports.Fail, Reason: "known"})
 	}
-	g.Expect(reports.Assemble(log).Exit).To(Equal(reports.ExitExpected))
+	g.Expect(decision.Assemble(log).Exit).To(Equal(reports.ExitExpected))
 }
 
 // TestToleratedStepKeepsAnExpectation: earlier releases failed such checks, so the files of users list them.
@@ -73,7 +74,7 @@ func TestToleratedStepKeepsAnExpectation(t *testing.T) {
 	for want, tolerated := range map[int]*reports.Deviation{reports.ExitExpected: &otherText, reports.ExitStale: nil} {
 		log := &reports.Log{End: &reports.End{}, Expectations: []reports.Expectation{{Check: "area.a", Verdict: reports.Fail, Reason: "text"}}}
 		add(log, "area", reports.Must, reports.Result{Check: "area.a.v1", Verdict: reports.Pass, Deviation: tolerated})
-		NewWithT(t).Expect(reports.Assemble(log).Exit).To(Equal(want))
+		NewWithT(t).Expect(decision.Assemble(log).Exit).To(Equal(want))
 	}
 }
 
@@ -84,7 +85,7 @@ func TestFewRequirementsWithOneSymptomKeepTheirHeadlines(t *testing.T) {
 	for i, findings := range []int{1, 2, 1} {
 		add(log, "area", reports.Must, reports.Result{Check: fmt.Sprintf("area.r%d.v1", i), Verdict: reports.Fail, Deviation: accepted})
 		log.Plan.Checks[i].Violation = fmt.Sprint("Violation ", i)
-		g.Expect(reports.Assemble(log).Findings).To(HaveLen(findings))
+		g.Expect(decision.Assemble(log).Findings).To(HaveLen(findings))
 	}
-	g.Expect(reports.Assemble(log).Findings[0].Items).To(Equal([]string{"Violation 0", "Violation 1", "Violation 2"}))
+	g.Expect(decision.Assemble(log).Findings[0].Items).To(Equal([]string{"Violation 0", "Violation 1", "Violation 2"}))
 }

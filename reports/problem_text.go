@@ -109,7 +109,7 @@ func (p Problem) items() []string {
 	case first.Deviation.Kind.IsCause():
 		counts := p.count(Deviation.routes)
 		for _, route := range p.routes() {
-			items = append(items, fmt.Sprintf("%s (%s)", route, number(counts[route], "check")))
+			items = append(items, fmt.Sprintf("%s (%s)", route, Number(counts[route], "check")))
 		}
 	case len(p.requirements()) > 1:
 		for _, c := range p.requirements() {
@@ -146,14 +146,14 @@ func (p Problem) split() (own, blocked []CheckResult) {
 func (p Problem) extent() string {
 	own, blocked := p.split()
 	if len(own) == 0 {
-		return "blocks " + number(len(blocked), "check")
+		return "blocks " + Number(len(blocked), "check")
 	}
-	text := number(len(own), "check")
+	text := Number(len(own), "check")
 	if count := len(Problem{Checks: own}.requirements()); count > 1 {
-		text += " of " + number(count, "requirement")
+		text += " of " + Number(count, "requirement")
 	}
 	if count := len(p.symptoms()); count > 0 {
-		text += " with " + number(count, "symptom")
+		text += " with " + Number(count, "symptom")
 	}
 	if len(blocked) > 0 {
 		text += fmt.Sprintf(", blocks %d more", len(blocked))

@@ -41,7 +41,7 @@ func (p *Progress) WarmingUp() {
 
 // Repeating prints that some checks run again after the run, and why.
 func (p *Progress) Repeating(checks int, purpose string) {
-	fmt.Fprintf(p.out, "%3.0fs  running %s again %s\n", time.Since(p.start).Seconds(), number(checks, "check"), purpose)
+	fmt.Fprintf(p.out, "%3.0fs  running %s again %s\n", time.Since(p.start).Seconds(), Number(checks, "check"), purpose)
 }
 
 // Restarting prints why a server is started again.
@@ -49,9 +49,9 @@ func (p *Progress) Restarting(reason string) { p.interrupt("starting a server ag
 
 // NotStarted prints why a further server has not started, and how much of the run it would have got.
 func (p *Progress) NotStarted(scenarios, cases int, reason string) {
-	lost := number(scenarios, "scenario")
+	lost := Number(scenarios, "scenario")
 	if cases > 0 {
-		lost += " with " + number(cases, "case")
+		lost += " with " + Number(cases, "case")
 	}
 	p.interrupt("warning: a server has not started, so " + lost + " cannot run: " + reason)
 }
@@ -82,7 +82,7 @@ func (p *Progress) RunStarted(plan Plan) {
 		}
 	}
 	fmt.Fprintf(p.out, "%d of %d checks on the recordings of %s, about %s\n",
-		chosen, len(plan.Checks), number(len(plan.Timelines), "scenario"), Duration(plan.Lasts))
+		chosen, len(plan.Checks), Number(len(plan.Timelines), "scenario"), Duration(plan.Lasts))
 	p.notInBudget()
 	p.joined.Go(p.show)
 }

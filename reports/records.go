@@ -266,6 +266,10 @@ type Expectation struct {
 	Code string `json:"code,omitempty"`
 	// Symptom limits the expectation to one symptom. Each symptom of a check then needs an expectation.
 	Symptom KnownSymptom `json:"symptom,omitzero"`
+	// IsOnlyOrdinary is true if the expectation does not say how the check fails, and so allows no lost data and no open access.
+	IsOnlyOrdinary bool `json:"onlyOrdinary,omitempty"`
+	// Rate says how often a race has shown. Such an expectation holds only while the failure is not clearly more frequent.
+	Rate Frequency `json:"rate,omitzero"`
 	// Excuse is empty for a known failure, and in logs up to release 0.6.0.
 	Excuse Excuse `json:"excuse,omitempty"`
 	// Renewal is set if an earlier release has written the expectation without its symptoms. It says how to add them.

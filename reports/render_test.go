@@ -16,6 +16,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/internal/test/golden"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -45,7 +46,7 @@ var renderings = map[string]func(io.Writer, *reports.Run) error{
 func rendered(t testing.TB, form string, log *reports.Log) string {
 	t.Helper()
 	var b bytes.Buffer
-	if err := renderings[form](&b, reports.Assemble(log)); err != nil {
+	if err := renderings[form](&b, decision.Assemble(log)); err != nil {
 		t.Fatal(err)
 	}
 	return b.String()

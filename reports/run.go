@@ -40,6 +40,8 @@ type Run struct {
 	Baseline *BaselineRun `json:"baseline,omitempty"`
 	// Suspects are the differences and the new failures that the run has repeated. Cleared differences are only in this list.
 	Suspects []Suspect `json:"suspects,omitempty"`
+	// Races are the failures that only some attempts have shown. Only a run that writes an expectations file counts them.
+	Races []Race `json:"races,omitempty"`
 	// Routes are the routes that the build declares. Only a sweep of a distribution has them.
 	Routes []Route `json:"routes,omitempty"`
 	// MissingParts are the parts of the workload that a chaos run has left out. Other runs, and reports up to release 0.8.0, lack the list.
@@ -59,6 +61,8 @@ type Run struct {
 	Canaries []Canary `json:"canaries"`
 	// Unmatched are the patterns of expectations that match no check.
 	Unmatched []string `json:"unmatchedExpectations"`
+	// UnusedAcceptances match no difference. Only the statements name them.
+	UnusedAcceptances []Acceptance `json:"-"`
 	// UntestedAcceptances match no difference, but the run may not have compared their cases.
 	UntestedAcceptances []Acceptance `json:"untestedAcceptances,omitempty"`
 	// WorstLateness is how late the test machine ran nacos-tck at worst.
@@ -186,6 +190,8 @@ type Standing struct {
 	Excuse Excuse `json:"excuse,omitempty"`
 	// NewSymptoms says for people how a failure goes beyond the known failure of its check.
 	NewSymptoms string `json:"newSymptoms,omitempty"`
+	// Decided says how the repetitions of the check have decided, with their counts. It is absent if there were none.
+	Decided string `json:"decided,omitempty"`
 	// KnownDefect is true if the failure is expected because the official release has it.
 	KnownDefect bool `json:"knownDefect,omitempty"`
 }

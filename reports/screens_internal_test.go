@@ -41,13 +41,13 @@ func sampleGate() *Run {
 		log.Results = append(log.Results, r)
 	}
 	add(Pass, Result{Check: "failed", Verdict: Fail, Code: "never", Reason: "no push has come"})
-	add(Pass, Result{Check: "cleared", Verdict: Fail, Code: codeTooLate})
+	add(Pass, Result{Check: "cleared", Verdict: Fail, Code: "too-late"})
 	add(Pass, Result{Check: "unsent", Verdict: Pass, Baseline: &BaselineComparison{NotSent: 2, Route: "Clone"}})
 	add(Pass, Result{Check: "partly-sent", Verdict: Pass, Baseline: &BaselineComparison{NotSent: 1, Compared: 3, NotInBaseline: 2, Route: "Export"}})
 	add(Pass, Result{Check: "gone", Verdict: NotRun, Reason: "it is slow"})
 	add("", Result{Check: "new", Verdict: Pass})
 
-	cleared := Suspect{Check: "cleared", Detail: "it was late", Decision: DecisionNotReproduced, New: Frequency{Of: 8}, Old: Frequency{Of: 8}}
+	cleared := Suspect{Check: "cleared", Detail: "it was late", Decision: DecisionFlaky, New: Frequency{Of: 8}, Old: Frequency{Of: 8}}
 	log.End.Confirmation = &Confirmation{Suspects: []Suspect{cleared}, Lasted: time.Minute}
 	return Assemble(log)
 }

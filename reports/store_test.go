@@ -12,6 +12,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -59,7 +60,7 @@ func TestLogMayBeCutAnywhere(t *testing.T) {
 			if !errors.Is(err, reports.ErrTruncated) || log == nil {
 				t.Fatalf("cut at %d: expected what is whole and ErrTruncated, got %v", at, err)
 			}
-			reports.Assemble(log)
+			decision.Assemble(log)
 		}
 	}
 }
@@ -69,7 +70,7 @@ func TestCutLogIsAPartialReport(t *testing.T) {
 	whole := stored(t, sample())
 	log, err := reports.Read(bytes.NewReader(whole[:len(whole)-20]), "x.ndjson")
 	g.Expect(err).To(MatchError(MatchRegexp(`^x.ndjson:\d+: the log is incomplete: it ends in the middle of this line; the part before is evaluated$`)))
-	run := reports.Assemble(log)
+	run := decision.Assemble(log)
 	g.Expect(run.Stop.Cause).To(Equal(reports.CauseLogCut))
 	g.Expect(run.Summary.Seconds).To(Equal(36.0))
 }
@@ -144,16 +145,16 @@ func TestWriterStaysBroken(t *testing.T) {
 func TestSaveWritesReportsWholeOrNotAtAll(t *testing.T) {
 	g := NewWithT(t)
 	dir := t.TempDir()
-	g.Expect(reports.Save(dir, reports.Assemble(sample()))).To(Succeed())
+	g.Expect(reports.Save(dir, decision.Assemble(sample()))).To(Succeed())
 	g.Expect(os.ReadFile(filepath.Join(dir, reports.JSONFile))).To(Equal([]byte(rendered(t, "report.json", sample()))))
 	g.Expect(os.ReadFile(filepath.Join(dir, reports.JUnitFile))).To(Equal([]byte(rendered(t, "junit.xml", sample()))))
 
 	unwritable := filepath.Join(dir, "sub")
 	g.Expect(os.MkdirAll(filepath.Join(unwritable, reports.JSONFile, "in-the-way"), 0o755)).To(Succeed())
-	err := reports.Save(unwritable, reports.Assemble(sample()))
+	err := reports.Save(unwritable, decision.Assemble(sample()))
 	g.Expect(err).To(MatchError(ContainSubstring("cannot write the report " + filepath.Join(unwritable, reports.JSONFile))))
 	left, err := os.ReadDir(unwritable)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(left).To(HaveLen(6), "no draft is left beside junit.xml and what was in the way")
-	g.Expect(reports.Save(filepath.Join(dir, "none"), reports.Assemble(sample()))).NotTo(Succeed())
+	g.Expect(reports.Save(filepath.Join(dir, "none"), decision.Assemble(sample()))).NotTo(Succeed())
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
@@ -15,7 +16,9 @@ type Confirmation struct {
 	// Results replace the results of the checks that were inconclusive at first, or may have been due to timing.
 	Results  []Result  `json:"results,omitempty"`
 	Suspects []Suspect `json:"suspects,omitempty"`
-	// Mistimed has a line for each new failure that was only about time, and whose result was replaced.
+	// Races are the failures that only some attempts have shown. Only a run that writes an expectations file counts them.
+	Races []Race `json:"races,omitempty"`
+	// Mistimed has a line for each failure whose result a release up to 0.9.0 has replaced, because it was only about time.
 	Mistimed []string `json:"mistimed,omitempty"`
 	// HasBase is true if the old build could be run. Otherwise the attempts in the baseline stand for that build.
 	HasBase bool `json:"hasBase,omitempty"`
@@ -38,11 +41,17 @@ type Suspect struct {
 	Value  string `json:"value,omitempty"`
 	// RenamedTo is the new name of a lost property in the repetitions.
 	RenamedTo string `json:"renamedTo,omitempty"`
-	// Decision is changed, varies, not-reproduced, not-cleared or not-repeated.
+	// Decision is changed or not-cleared if it fails the run, varies if it is known, not-reproduced if it is flaky, rare, or
+	// not-repeated if it is undecided.
 	Decision Decision `json:"decision"`
 	// New and Old say how often the repetitions on each build have shown the suspect.
 	New Frequency `json:"new"`
 	Old Frequency `json:"old"`
+	// Control says what Old counts: "baseline", "expectations" or "before the upgrade". It is absent for the old build.
+	Control string `json:"control,omitempty"`
+	// Sightings is set if the suspect was not repeated, because the main run has decided it. It counts the scenarios that have shown it
+	// there. Old then has only the number of scenarios that the expectations explain.
+	Sightings int `json:"sightings,omitempty"`
 	// Replays says how often the builds have got the earlier requests of the run, because a fresh server did not show the suspect.
 	// New and Old are then the counts after the last replay.
 	Replays int `json:"replays,omitempty"`
@@ -52,20 +61,35 @@ type Suspect struct {
 type Decision string
 
 const (
-	DecisionChanged       Decision = "changed"        // it fails the run
-	DecisionVaries        Decision = "varies"         // both builds show it
-	DecisionNotReproduced Decision = "not-reproduced" // the new build has not shown it again, or too seldom to blame that build
-	DecisionNotCleared    Decision = "not-cleared"    // it fails the run although it is rare, because only the new build has lost data or crashed
-	DecisionNotRepeated   Decision = "not-repeated"   // it could not run again, so its check is inconclusive
+	DecisionFailed    Decision = "changed"        // the tested build shows it clearly more often than the control
+	DecisionSevere    Decision = "not-cleared"    // it fails although it was not shown to be frequent, because only the control could clear it
+	DecisionKnown     Decision = "varies"         // the control shows it too
+	DecisionFlaky     Decision = "not-reproduced" // the tested build has not shown it again, or too seldom to blame that build
+	DecisionRare      Decision = "rare"           // data was lost once, in a way in which the control loses data by chance
+	DecisionUndecided Decision = "not-repeated"   // it was repeated too few times, so its check is inconclusive
 )
 
 var decisionTexts = map[Decision]string{
-	DecisionChanged: "changed", DecisionVaries: "varies in both builds", DecisionNotReproduced: "not reproduced", DecisionNotRepeated: "not repeated",
-	DecisionNotCleared: "not cleared",
+	DecisionFailed: "failed", DecisionSevere: "failed", DecisionKnown: "known", DecisionFlaky: "flaky", DecisionRare: "rare",
+	DecisionUndecided: "undecided",
 }
 
 // Clears reports whether a suspect with the decision has no effect on the exit code.
-func (d Decision) Clears() bool { return d == DecisionVaries || d == DecisionNotReproduced }
+func (d Decision) Clears() bool { return d == DecisionKnown || d == DecisionFlaky || d == DecisionRare }
+
+// Fails reports whether a suspect with the decision fails the run.
+func (d Decision) Fails() bool { return d == DecisionFailed || d == DecisionSevere }
+
+// Race is a failure of a check that only some attempts have shown.
+type Race struct {
+	Check    string         `json:"check"`
+	Verdict  Verdict        `json:"verdict"`
+	Symptoms []KnownSymptom `json:"symptoms"`
+	// Detail says what one attempt has found.
+	Detail string `json:"detail"`
+	// Rate counts the attempts with any race of the check, or only those with a severe race if it has one.
+	Rate Frequency `json:"rate"`
+}
 
 // FailingEntry is one thing that the list of changes says, and that fails the run. Any of its members proves it.
 // Each difference names its check, and the best example comes first.
@@ -92,21 +116,18 @@ func (r *Run) FailingEntries() (all []FailingEntry) {
 	return all
 }
 
-// ShowsOpenAccess reports whether the check has failed because the server has carried out a forbidden request.
-func (c CheckResult) ShowsOpenAccess() bool { return c.impact() == changes.AccessAllowed }
-
-// confirmationOf returns the zero value if a run has repeated nothing.
-func confirmationOf(log *Log) Confirmation {
-	if log.End == nil || log.End.Confirmation == nil {
+// Confirmation returns the zero value if the run has repeated nothing.
+func (l *Log) Confirmation() Confirmation {
+	if l.End == nil || l.End.Confirmation == nil {
 		return Confirmation{}
 	}
-	return *log.End.Confirmation
+	return *l.End.Confirmation
 }
 
 // FinalResults returns the results, with those that a repetition has replaced.
 func (l *Log) FinalResults() []Result {
 	results := slices.Clone(l.Results)
-	for _, repeated := range confirmationOf(l).Results {
+	for _, repeated := range l.Confirmation().Results {
 		if at := slices.IndexFunc(results, func(r Result) bool { return r.Check == repeated.Check }); at >= 0 {
 			results[at] = repeated
 		}
@@ -114,82 +135,26 @@ func (l *Log) FinalResults() []Result {
 	return results
 }
 
-func (c Confirmation) suspectsOf(check string) (own []Suspect) {
-	for _, s := range c.Suspects {
-		if s.Check == check {
-			own = append(own, s)
-		}
-	}
-	return own
-}
-
-// applyDecisions leaves only the confirmed suspects as failures of the check. The comparison of the check must be a copy.
-func (c *CheckResult) applyDecisions(suspects []Suspect) {
-	for _, s := range suspects {
-		if s.Case == "" {
-			c.decideFailure(s)
-		} else if c.Baseline != nil {
-			c.Baseline.decideDifference(s)
-		}
-	}
-
-	// This comes last, so that a cleared failure does not excuse a case that was not repeated.
-	for _, s := range suspects {
-		hasOwnFailure := failed(c.Verdict) && c.Expectation.Status == Unexpected
-		if s.Decision == DecisionNotRepeated && (s.Case == "" || !hasOwnFailure) {
-			c.Verdict = Inconclusive
-			c.Code = string(DecisionNotRepeated)
-			c.Reason = s.String()
-			c.Deviation = nil
-			c.Expectation = Standing{Status: Unexpected}
-		}
-	}
-}
-
-func (c *CheckResult) decideFailure(s Suspect) {
-	switch {
-	case !failed(c.Verdict): // a later release has evaluated the log again
-	case s.Decision.Clears():
-		c.Expectation = Standing{Status: Expected, Excuse: ExcuseCleared, Reason: s.evidence()}
-	case c.Expectation.Excuse == ExcuseNoResultInBaseline:
-		c.Expectation = Standing{Status: Unexpected}
-	}
-}
-
-func (b *BaselineComparison) decideDifference(s Suspect) {
-	isSuspect := func(d Difference) bool { return d.Case == s.Case && d.Cause == s.Cause }
-	if s.Decision != DecisionChanged {
-		b.Differences = slices.DeleteFunc(b.Differences, isSuspect)
-		return
-	}
-
-	// A cause can change both the behaviour and a wording. The suspect then has only the value of the behaviour.
-	changesBehaviour := slices.ContainsFunc(b.Differences, func(d Difference) bool { return isSuspect(d) && d.Kind == ChangedBehaviour })
-
-	for i, d := range b.Differences {
-		if isSuspect(d) {
-			b.Differences[i].NeedsEarlierRequests = s.Replays > 0
-		}
-
-		hasValue := s.Value != "" && (d.Kind == ChangedBehaviour || !changesBehaviour)
-		if isSuspect(d) && hasValue {
-			b.Differences[i].Value = s.Value
-			b.Differences[i].RenamedTo = s.RenamedTo
-		}
-	}
-}
-
 // String returns the suspect with its decision and its counts.
 func (s Suspect) String() string {
-	return fmt.Sprintf("%s: %s; %s", cmp.Or(s.Case, s.Check), s.Detail, s.evidence())
+	return fmt.Sprintf("%s: %s; %s", cmp.Or(s.Case, s.Check), s.Detail, s.Evidence())
 }
 
-func (s Suspect) evidence() string {
-	text := decisionTexts[s.Decision]
-	if s.Replays > 0 {
-		text += " after the same earlier requests"
+// Evidence says how the suspect was decided: "failed: 12 of 12 times; old build 0 of 12".
+func (s Suspect) Evidence() string {
+	switch {
+	case s.Sightings > 0 && s.Decision == DecisionSevere:
+		return "failed: severe, so once is enough; " + cmp.Or(s.Control, "old build") + " never"
+	case s.Sightings > 0:
+		return fmt.Sprintf("failed: in %s of the run; expectations %d", Number(s.Sightings, "scenario"), s.Old.Shown)
 	}
-	return fmt.Sprintf("%s (new build: %d of %d, old build: %d of %d)", text, s.New.Shown, s.New.Of, s.Old.Shown, s.Old.Of)
+
+	when := ""
+	if s.Replays > 0 {
+		when = " after the same earlier requests"
+	}
+	return fmt.Sprintf("%s: %d of %d times%s; %s %d of %d",
+		decisionTexts[s.Decision], s.New.Shown, s.New.Of, when, cmp.Or(s.Control, "old build"), s.Old.Shown, s.Old.Of)
 }
 
 // statements list the suspects that were not confirmed, and say why a repetition could not be made.
@@ -198,9 +163,10 @@ func (c Confirmation) statements() (all []Statement) {
 		all = append(all, Statement{Topic: "not-repeated", Kind: StatementWarning, Text: "A repetition could not be made: " + c.Problem})
 	}
 	if len(c.Mistimed) > 0 {
-		text := fmt.Sprintf("At first the run had %s that may be due to timing. A repetition had another result, which counts.", number(len(c.Mistimed), "new failure"))
+		text := fmt.Sprintf("At first the run had %s that may be due to timing. A repetition had another result, which counts.", Number(len(c.Mistimed), "new failure"))
 		all = append(all, Statement{Topic: "mistimed", Kind: StatementWarning, Text: text, Details: c.Mistimed})
 	}
+	c.Suspects = lists.Filter(c.Suspects, func(s Suspect) bool { return s.Sightings == 0 })
 	if len(c.Suspects) == 0 {
 		return all
 	}
@@ -209,7 +175,7 @@ func (c Confirmation) statements() (all []Statement) {
 	counts := map[string]int{}
 	for _, s := range c.Suspects {
 		counts[decisionTexts[s.Decision]]++
-		if s.Decision != DecisionChanged {
+		if s.Decision != DecisionFailed {
 			note.Details = append(note.Details, s.String())
 		}
 	}
@@ -225,28 +191,28 @@ func (c Confirmation) statements() (all []Statement) {
 	}
 	note.Text = fmt.Sprintf("To rule out chance, %d of the differing cases and checks ran again for %s, %s. Results: %s.",
 		len(c.Suspects), Duration(c.Lasted), builds, plaintext.JoinWithAnd(parts))
-	return slices.Concat(all, c.unclearedSuspects(), c.rareSuspects(), c.unexplainedSuspects(), []Statement{note})
+	return slices.Concat(all, c.unclearedSuspects(), c.seldomSuspects(), c.unexplainedSuspects(), []Statement{note})
 }
 
 // unclearedSuspects returns a warning that says why a rare failure counts, or none.
 func (c Confirmation) unclearedSuspects() []Statement {
 	var details []string
 	for _, s := range c.Suspects {
-		if s.Decision == DecisionNotCleared {
-			details = append(details, s.Check+": "+s.evidence())
+		if s.Decision == DecisionSevere && s.Sightings == 0 {
+			details = append(details, s.Check+": "+s.Evidence())
 		}
 	}
 	if len(details) == 0 {
 		return nil
 	}
 
-	text := "The repetitions have seldom or never shown " + number(len(details), "failure") + " of the list. " +
-		"Lost or wrong data and a crash still count, unless the old build shows them too."
+	text := "No frequent repetition has confirmed " + Number(len(details), "failure") + " of the list. " +
+		"Lost or wrong data, open access and a crash still count, unless the old build or the expectations have them too."
 	return []Statement{{Topic: "uncleared-suspects", Kind: StatementWarning, Text: text, Details: details}}
 }
 
-// rareSuspects returns a warning about the cleared suspects that only the new build has shown again, or none.
-func (c Confirmation) rareSuspects() []Statement {
+// seldomSuspects returns a warning about the cleared suspects that only the new build has shown again, or none.
+func (c Confirmation) seldomSuspects() []Statement {
 	var details []string
 	for _, s := range c.Suspects {
 		if s.Decision.Clears() && s.New.Shown > 0 && s.Old.Shown == 0 {
@@ -257,7 +223,7 @@ func (c Confirmation) rareSuspects() []Statement {
 		return nil
 	}
 
-	text := number(len(details), "suspected change") + " came again, but too seldom to fail the run."
+	text := Number(len(details), "suspected change") + " came again, but too seldom to fail the run."
 	if !c.HasBase {
 		text += " Name the old build with --base, to find out whether it varies too."
 	}
@@ -268,7 +234,7 @@ func (c Confirmation) rareSuspects() []Statement {
 func (c Confirmation) unexplainedSuspects() []Statement {
 	var details []string
 	for _, s := range c.Suspects {
-		if s.Decision == DecisionNotReproduced && s.Replays > 0 {
+		if s.Decision == DecisionFlaky && s.Replays > 0 {
 			details = append(details, s.String())
 		}
 	}
@@ -276,15 +242,49 @@ func (c Confirmation) unexplainedSuspects() []Statement {
 		return nil
 	}
 
-	text := "The server was not seen to recover from " + number(len(details), "suspected change") + ", which the same requests did not reproduce."
+	text := "The server was not seen to recover from " + Number(len(details), "suspected change") + ", which the same requests did not reproduce."
 	return []Statement{{Topic: "unexplained-suspects", Kind: StatementWarning, Text: text, Details: details}}
+}
+
+// rareLosses returns a statement for the verdict about the data that was lost by chance, or none.
+func (r *Run) rareLosses() []Statement {
+	var details []string
+	for _, s := range r.Suspects {
+		if s.Decision == DecisionRare {
+			details = append(details, s.String())
+		}
+	}
+
+	if len(details) == 0 {
+		return nil
+	}
+	text := "Data was lost or wrong once in " + Number(len(details), "check") + ", as it is by chance with the old build or the expectations. " +
+		"That fails a run only with --defects."
+	return []Statement{{Topic: "rare-losses", Kind: StatementSummary, Text: text, Details: details}}
+}
+
+// decidedAs returns how the repetitions have confirmed an entry, or "".
+func (r *Run) decidedAs(e entry) string {
+	for _, s := range r.Suspects {
+		isOfDifference := func(d *changes.Member) bool { return d.Case == s.Case && d.Cause == s.Cause }
+		isOfCheck := s.Case == "" && slices.Contains(e.Results, s.Check)
+		if s.Decision.Fails() && (isOfCheck || slices.ContainsFunc(e.Differences, isOfDifference)) {
+			return s.Evidence()
+		}
+	}
+	return ""
 }
 
 // needsEarlierRequests reports whether only a replay has confirmed the failure of a check.
 func (r *Run) needsEarlierRequests(check string) bool {
 	return slices.ContainsFunc(r.Suspects, func(s Suspect) bool {
-		return s.Check == check && s.Case == "" && s.Replays > 0 && s.Decision == DecisionChanged
+		return s.Check == check && s.Case == "" && s.Replays > 0 && s.Decision == DecisionFailed
 	})
 }
 
 const topicSuspects = "suspects"
+
+// IsNewFailure reports whether a check has failed, and nothing excuses that.
+func (c CheckResult) IsNewFailure() bool {
+	return c.Verdict.IsFailure() && c.Expectation.Status == Unexpected
+}

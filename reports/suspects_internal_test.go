@@ -47,22 +47,22 @@ func TestWhatTheRepetitionsLeaveOfAResult(t *testing.T) {
 		exit int
 		code string
 	}{
-		"a confirmed failure":             {gated(Pass, newFailure, of("", DecisionChanged)), ExitFailed, "new"},
-		"a cleared failure":               {gated(Pass, newFailure, of("", DecisionVaries)), ExitExpected, "new"},
-		"a failure that was not repeated": {gated(Pass, newFailure, of("", DecisionNotRepeated)), ExitInconclusive, string(DecisionNotRepeated)},
+		"a confirmed failure":             {gated(Pass, newFailure, of("", DecisionFailed)), ExitFailed, "new"},
+		"a cleared failure":               {gated(Pass, newFailure, of("", DecisionKnown)), ExitExpected, "new"},
+		"a failure that was not repeated": {gated(Pass, newFailure, of("", DecisionUndecided)), ExitInconclusive, string(DecisionUndecided)},
 		"no result in the baseline":       {gated(Inconclusive, newFailure), ExitExpected, "new"},
-		"confirmed without that result":   {gated(Inconclusive, newFailure, of("", DecisionChanged)), ExitFailed, "new"},
-		"a known failure":                 {gated(Fail, knownFailure, of("", DecisionChanged)), ExitExpected, "known"},
+		"confirmed without that result":   {gated(Inconclusive, newFailure, of("", DecisionFailed)), ExitFailed, "new"},
+		"a known failure":                 {gated(Fail, knownFailure, of("", DecisionFailed)), ExitExpected, "known"},
 
-		"a cleared case":                  {gated(Pass, withDifferences(pass, "1"), of("1", DecisionNotReproduced)), ExitExpected, ""},
-		"one of two cases is cleared":     {gated(Pass, withDifferences(pass, "1", "2"), of("1", DecisionVaries)), ExitFailed, Changed},
-		"a case that was not repeated":    {gated(Fail, withDifferences(knownFailure, "1"), of("1", DecisionNotRepeated)), ExitInconclusive, string(DecisionNotRepeated)},
-		"a new failure beside that case":  {gated(Pass, withDifferences(newFailure, "1"), of("1", DecisionNotRepeated)), ExitFailed, "new"},
+		"a cleared case":                  {gated(Pass, withDifferences(pass, "1"), of("1", DecisionFlaky)), ExitExpected, ""},
+		"one of two cases is cleared":     {gated(Pass, withDifferences(pass, "1", "2"), of("1", DecisionKnown)), ExitFailed, Changed},
+		"a case that was not repeated":    {gated(Fail, withDifferences(knownFailure, "1"), of("1", DecisionUndecided)), ExitInconclusive, string(DecisionUndecided)},
+		"a new failure beside that case":  {gated(Pass, withDifferences(newFailure, "1"), of("1", DecisionUndecided)), ExitFailed, "new"},
 		"a new failure beside a change":   {gated(Pass, withDifferences(newFailure, "1")), ExitFailed, "new"},
 		"a known failure beside a change": {gated(Fail, withDifferences(knownFailure, "1")), ExitFailed, Changed},
 
 		"a known failure with undecided cases":   {gated(Fail, undecided(knownFailure)), ExitInconclusive, "known"},
-		"a cleared failure with undecided cases": {gated(Pass, undecided(newFailure), of("", DecisionVaries)), ExitInconclusive, "new"},
+		"a cleared failure with undecided cases": {gated(Pass, undecided(newFailure), of("", DecisionKnown)), ExitInconclusive, "new"},
 		"a new failure with undecided cases":     {gated(Pass, undecided(newFailure)), ExitFailed, "new"},
 		"undecided cases of a new check":         {gated("", undecided(Result{Verdict: Inconclusive})), ExitInconclusive, ""},
 		"a case that the baseline lacks":         {gated("", Result{Verdict: Inconclusive, Code: LacksBaseline}), ExitInconclusive, LacksBaseline},
@@ -84,7 +84,7 @@ func TestWhatTheRepetitionsLeaveOfAResult(t *testing.T) {
 
 func TestAConfirmedDifferenceGetsTheValueOfItsRepetitions(t *testing.T) {
 	for value, expected := range map[string]string{"second": "second", "": "first"} {
-		confirmed := Suspect{Case: "1", Cause: "cause", Decision: DecisionChanged, Value: value}
+		confirmed := Suspect{Case: "1", Cause: "cause", Decision: DecisionFailed, Value: value}
 		run := Assemble(gated(Pass, withDifferences(Result{Verdict: Pass}, "1", "2"), confirmed))
 
 		NewWithT(t).Expect(run.Checks[0].Baseline.Differences).To(HaveExactElements(HaveField("Value", expected), HaveField("Value", "first")))
@@ -129,12 +129,12 @@ func TestWhichSuspectsGetAWarning(t *testing.T) {
 		suspect Suspect
 		topic   string
 	}{
-		"confirmed":           {Suspect{Decision: DecisionChanged, New: once, Replays: 2}, ""},
-		"never again":         {Suspect{Decision: DecisionNotReproduced}, ""},
-		"in both builds":      {Suspect{Decision: DecisionVaries, New: once, Old: once}, ""},
-		"seldom":              {Suspect{Decision: DecisionNotReproduced, New: once}, "rare-suspects"},
-		"cleared by a replay": {Suspect{Decision: DecisionNotReproduced, Replays: 1}, "unexplained-suspects"},
-		"a rare loss":         {Suspect{Decision: DecisionNotCleared}, "uncleared-suspects"},
+		"confirmed":           {Suspect{Decision: DecisionFailed, New: once, Replays: 2}, ""},
+		"never again":         {Suspect{Decision: DecisionFlaky}, ""},
+		"in both builds":      {Suspect{Decision: DecisionKnown, New: once, Old: once}, ""},
+		"seldom":              {Suspect{Decision: DecisionFlaky, New: once}, "rare-suspects"},
+		"cleared by a replay": {Suspect{Decision: DecisionFlaky, Replays: 1}, "unexplained-suspects"},
+		"a rare loss":         {Suspect{Decision: DecisionSevere}, "uncleared-suspects"},
 	} {
 		g := NewWithT(t)
 		all := Confirmation{Suspects: []Suspect{row.suspect}}.statements()
@@ -146,22 +146,22 @@ func TestWhichSuspectsGetAWarning(t *testing.T) {
 		}
 		g.Expect(warnings).To(Equal(row.topic), name)
 		g.Expect(note.Text).To(HaveSuffix(decisionTexts[row.suspect.Decision]+" (1)."), name)
-		g.Expect(len(note.Details) == 0).To(Equal(row.suspect.Decision == DecisionChanged), name)
+		g.Expect(len(note.Details) == 0).To(Equal(row.suspect.Decision == DecisionFailed), name)
 	}
 }
 
 func TestOnlyAReplayOfTheFailureBlamesEarlierRequests(t *testing.T) {
 	for suspect, needs := range map[Suspect]bool{
-		{Check: "a", Replays: 2, Decision: DecisionChanged}:            true,
-		{Check: "a", Decision: DecisionChanged}:                        false,
-		{Check: "b", Replays: 2, Decision: DecisionChanged}:            false,
-		{Check: "a", Replays: 2, Decision: DecisionVaries}:             false,
-		{Check: "a", Case: "1", Replays: 2, Decision: DecisionChanged}: false,
+		{Check: "a", Replays: 2, Decision: DecisionFailed}:            true,
+		{Check: "a", Decision: DecisionFailed}:                        false,
+		{Check: "b", Replays: 2, Decision: DecisionFailed}:            false,
+		{Check: "a", Replays: 2, Decision: DecisionKnown}:             false,
+		{Check: "a", Case: "1", Replays: 2, Decision: DecisionFailed}: false,
 	} {
 		g := NewWithT(t)
 
 		g.Expect((&Run{Suspects: []Suspect{suspect}}).needsEarlierRequests("a")).To(Equal(needs), "%+v", suspect)
-		g.Expect(suspect.String()).To(MatchRegexp(map[bool]string{true: `\w after the same earlier requests \(`, false: `changed \(`}[suspect.Replays > 0]))
+		g.Expect(suspect.String()).To(MatchRegexp(map[bool]string{true: `times after the same earlier requests;`, false: `failed: 0 of 0 times;`}[suspect.Replays > 0]))
 	}
 }
 
@@ -173,9 +173,9 @@ func TestWhichUnusedAcceptancesTheRunHasTested(t *testing.T) {
 		testCase   string
 		isUntested bool
 	}{
-		"a compared case":        {gated(Pass, compared, Suspect{Case: "1", Decision: DecisionVaries}), "1", false},
+		"a compared case":        {gated(Pass, compared, Suspect{Case: "1", Decision: DecisionKnown}), "1", false},
 		"another case":           {gated(Pass, compared), "2", true},
-		"a case not repeated":    {gated(Pass, compared, Suspect{Case: "1", Decision: DecisionNotRepeated}), "1", true},
+		"a case not repeated":    {gated(Pass, compared, Suspect{Case: "1", Decision: DecisionUndecided}), "1", true},
 		"a case with other data": {gated(Pass, withDifferences(compared, "2")), "2", false},
 		"a decided check":        {gated(Fail, Result{Verdict: Fail}), "a", false},
 		"an undecided check":     {gated(Pass, Result{Verdict: Inconclusive}), "a", true},
@@ -232,7 +232,6 @@ func TestTheImpactOfAFailedCheck(t *testing.T) {
 		g := NewWithT(t)
 
 		g.Expect(row.check.forGate()).To(And(HaveField("Impact", row.impact), HaveField("IsAboutAccess", row.check.Area == authArea)))
-		g.Expect(row.check.ShowsOpenAccess()).To(Equal(row.impact == changes.AccessAllowed))
 	}
 }
 

@@ -3,10 +3,15 @@ package reports
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 )
+
+// CodeUnobserved is the reason code of an assertion for which the recording does not reach far enough.
+const CodeUnobserved = "unobserved"
+
+// CauseLetIn is the cause of a symptom in which a caller has got access without the right to it.
+const CauseLetIn = "let-in"
 
 // Symptom is one way in which a check has not passed. It has no names or times of a run, so another run can show it again.
 type Symptom struct {
@@ -35,8 +40,8 @@ type Symptom struct {
 
 // String returns the symptom for people.
 func (s Symptom) String() string {
-	text := s.narrowestCode()
-	if name := s.narrowestCase(); name != "" {
+	text := s.NarrowestCode()
+	if name := s.NarrowestCase(); name != "" {
 		text += " (" + name + ")"
 	}
 
@@ -49,43 +54,15 @@ func (s Symptom) String() string {
 	return text
 }
 
-func (s Symptom) narrowestCode() string { return cmp.Or(s.Cause, s.Code) }
+// NarrowestCode returns the cause if it is known, and else the code.
+func (s Symptom) NarrowestCode() string { return cmp.Or(s.Cause, s.Code) }
 
-func (s Symptom) hasCause(code string) bool {
-	return code == s.Cause || slices.Contains(strings.Fields(s.OtherCauses), code)
-}
-
-func (s Symptom) narrowestCase() string {
+// NarrowestCase returns the case with its property.
+func (s Symptom) NarrowestCase() string {
 	if s.Case == "" || s.Property == "" {
 		return s.Case + s.Property
 	}
 	return s.Case + ": " + s.Property
-}
-
-// Known returns the excuse for the symptom. Its limit leaves room for chance, but stays halfway below the total unless nearly all items
-// were wrong. If only a few items were then right, chance decides about those, so there is no limit.
-//
-// The halfway limit is a percentage, because the number of items that clients write during a fault differs from run to run.
-// After a loss of five items or fewer, the limit is a count, because one more item would change the percentage too much.
-func (s Symptom) Known() KnownSymptom {
-	const factor, margin, nearlyAll = 3, 5, 0.8
-
-	known := KnownSymptom{Code: s.narrowestCode(), Case: s.narrowestCase()}
-	isNearlyAll := s.Total > 0 && float64(s.Count) >= nearlyAll*float64(s.Total)
-	if s.Count == 0 || (isNearlyAll && s.Total-s.Count <= margin) {
-		return known
-	}
-
-	known.Limit = factor*s.Count + margin
-	halfway := float64(s.Count+s.Total) / 2
-	switch {
-	case s.Total == 0 || isNearlyAll:
-	case s.Count <= margin:
-		known.Limit = min(known.Limit, int(halfway))
-	default:
-		known.Percent = int(math.Ceil(100 * halfway / float64(s.Total)))
-	}
-	return known
 }
 
 // KnownSymptom describes the symptoms that an expectation excuses. An empty field allows any value.
@@ -107,20 +84,21 @@ func (k KnownSymptom) Kind() DeviationKind {
 // Observed returns the symptoms of a result that is no pass. There is at least one.
 func (r Result) Observed() []Symptom {
 	if len(r.Symptoms) == 0 {
-		return []Symptom{{Code: r.Code, Case: r.caseOfDeviation()}}
+		return []Symptom{{Code: r.Code, Case: r.CaseOfDeviation()}}
 	}
 
-	// A check reports its properties and a late state before the deviation is known.
+	// A check reports its properties, a late state and an item that never came before the deviation is known.
 	symptoms := slices.Clone(r.Symptoms)
 	for i, s := range symptoms {
-		if s.Property != "" || s.Cause == codeTooLate {
-			symptoms[i].Case = cmp.Or(s.Case, r.caseOfDeviation())
+		if s.Property != "" || s.Cause == "too-late" || s.Cause == "never" {
+			symptoms[i].Case = cmp.Or(s.Case, r.CaseOfDeviation())
 		}
 	}
 	return symptoms
 }
 
-func (r Result) caseOfDeviation() string {
+// CaseOfDeviation returns the case of the symptom of a check that names none.
+func (r Result) CaseOfDeviation() string {
 	switch {
 	case r.Deviation == nil:
 		return ""

@@ -23,6 +23,6 @@ func (r *Run) unconfirmed() []Statement {
 		return nil
 	}
 	text := fmt.Sprintf("The server fails %s of changes that no run has confirmed. That does not change the exit code.",
-		number(failures, "check"))
+		Number(failures, "check"))
 	return []Statement{{Topic: "unconfirmed", Kind: StatementWarning, Text: text, Details: reasons}}
 }

@@ -75,7 +75,7 @@ func firstItems(all []string, most int) (items []string) {
 	}
 
 	if others := len(all) - most; others > 0 {
-		items = append(items, number(others, "further item")+": see the details.")
+		items = append(items, Number(others, "further item")+": see the details.")
 	}
 	return items
 }

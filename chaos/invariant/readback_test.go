@@ -10,6 +10,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/operations"
 	"github.com/nacos-tck/nacos-tck/operations/compare"
@@ -360,7 +361,7 @@ func TestEachDefectThatExplainsAFindingExcusesIt(t *testing.T) {
 
 		check := reports.CheckResult{ID: "check", Verdict: reports.Fail, Code: s.Cause, Symptoms: []reports.Symptom{s}}
 		excuse := reports.Expectation{Check: check.ID, Code: code, Symptom: reports.KnownSymptom{Code: code}}
-		return len(reports.Unexcused(check, []reports.Expectation{excuse})) == 0
+		return len(decision.Unexcused(check, []reports.Expectation{excuse})) == 0
 	}
 	afterSnapshot := inHistory(snapshotAt(2, 10, "group"))
 
@@ -473,7 +474,7 @@ func TestAKnownFailureOfOneWriteCoversNoOtherWriteWithTheSameRead(t *testing.T) 
 	}
 
 	g := NewWithT(t)
-	g.Expect(symptomAfter("update-partly", true).Known()).NotTo(Equal(symptomAfter("update-metadata", true).Known()))
+	g.Expect(decision.Known(symptomAfter("update-partly", true))).NotTo(Equal(decision.Known(symptomAfter("update-metadata", true))))
 	g.Expect(symptomAfter("update-partly", false)).To(Equal(symptomAfter("update-metadata", false)), "the seed chooses those writes")
 }
 

@@ -14,6 +14,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/fixtures/launch/archive"
@@ -71,7 +72,7 @@ func (c comparison) expectExit(t *testing.T, exit int, selected string, defects 
 			Baseline: c.baseline, Accepted: c.known.Acceptances(), Expectations: c.known.Reports(),
 		})
 		g.Expect(err).To(Succeed())
-		run = reports.Assemble(log)
+		run = decision.Assemble(log)
 	})
 
 	if run.Exit != exit {

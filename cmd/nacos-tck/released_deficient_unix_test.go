@@ -19,6 +19,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/refserver"
@@ -120,7 +121,7 @@ func testDeficient(t *testing.T, o conformance.Options, defects ...behaviour.Rew
 
 		log, err := conformance.Run(t.Context(), o)
 		g.Expect(err).To(Succeed())
-		run = reports.Assemble(log)
+		run = decision.Assemble(log)
 	})
 	return run
 }

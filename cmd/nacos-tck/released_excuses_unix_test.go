@@ -10,7 +10,9 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
@@ -75,7 +77,7 @@ func compareInVirtualTime(t *testing.T, dir, check, mutant string) (compared *re
 		log, err := conformance.Run(t.Context(), o)
 		g.Expect(err).To(Succeed())
 
-		compared = reports.Assemble(log)
+		compared = decision.Assemble(log)
 	})
 	return compared
 }
@@ -94,6 +96,15 @@ func TestReleasedChaosExpectationsExcuseTheirFailures(t *testing.T) {
 		g.Expect(chaos.Judge(recording, watch.Watcher{})).To(HaveField("Exit", reports.ExitFailed))
 
 		recording.Log.Expectations = known.Reports()
+		run, err := chaos.Judge(recording, watch.Watcher{})
+		g.Expect(err).To(Succeed())
+
+		if known.Format == 0 { // its entries have no symptoms, so they cover the loss only after a renewal
+			g.Expect(run.Exit).To(Equal(reports.ExitFailed))
+
+			known.Known = append(known.Known, chaos.KnownFailures(run, scenario.Shipped(), known.Known)...)
+			recording.Log.Expectations = known.Reports()
+		}
 		g.Expect(chaos.Judge(recording, watch.Watcher{})).To(HaveField("Exit", reports.ExitExpected))
 	})
 }

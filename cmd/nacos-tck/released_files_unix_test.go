@@ -9,6 +9,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -20,13 +21,13 @@ func TestReleasedEventLogsKeepTheirVerdicts(t *testing.T) {
 	for _, kind := range []string{"conformance", "chaos", "upgrade"} {
 		someReleased(t, kind, 1, func(t *testing.T, dir string) {
 			g := NewWithT(t)
-			old, err := reports.ReadRun(dir)
+			old, err := reports.ReadRun(dir, decision.Assemble)
 			g.Expect(err).To(Succeed())
 			g.Expect(passedChecks(old)).NotTo(BeEmpty())
 
 			again := t.TempDir()
 			run(t, "report", "judge", dir, "--out", again).check(t, reports.ExitExpected)
-			judged, err := reports.ReadRun(again)
+			judged, err := reports.ReadRun(again, decision.Assemble)
 			g.Expect(err).To(Succeed())
 
 			// Earlier releases passed dead-instances also if the scenario had ended before its limit.

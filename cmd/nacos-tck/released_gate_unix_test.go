@@ -12,6 +12,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -33,7 +34,7 @@ func testLine32(t *testing.T, o conformance.Options, jars ...string) (run *repor
 		log, err := conformance.Run(t.Context(), o)
 		g.Expect(err).To(Succeed())
 
-		run = reports.Assemble(log)
+		run = decision.Assemble(log)
 	})
 	return run
 }

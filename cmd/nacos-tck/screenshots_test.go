@@ -23,6 +23,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
@@ -107,7 +108,7 @@ func photographChanges(t *testing.T) {
 
 // storeChanges keeps a report without its largest parts, which the first screen does not show.
 func storeChanges(g Gomega, folder string) {
-	report, err := reports.ReadRun(folder)
+	report, err := reports.ReadRun(folder, decision.Assemble)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(report.Baseline).NotTo(BeNil(), "expected the --out of a conformance run with --baseline")
 

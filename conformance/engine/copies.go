@@ -17,6 +17,9 @@ type Copies struct {
 // copyDelay separates the starts of copies, so that they meet the periodic jobs of a target at different moments.
 const copyDelay = 1300 * time.Millisecond
 
+// longestCopyDelay is the time within which all copies start, however many they are.
+const longestCopyDelay = 20 * time.Second
+
 // copySuffix ends the id of a copy. The first copy has the number 0, and the id of its scenario.
 func copySuffix(number int) string {
 	if number == 0 {
@@ -51,7 +54,7 @@ func copiesOf[E any](phase []Scenario[E], count int) (all [][]Scenario[E]) {
 			}
 
 			t.ID += copySuffix(number)
-			t.delay = time.Duration(number) * copyDelay
+			t.delay = time.Duration(number) * min(copyDelay, longestCopyDelay/time.Duration(max(1, count)))
 			t.Repeatable = false // a copy gets no second recording
 			copied = append(copied, t)
 		}

@@ -15,6 +15,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -247,7 +248,7 @@ func TestOneRunNamesSeveralCrashesWithTheirScenarios(t *testing.T) {
 		HaveSuffix("panic: a.timer; it happened again with only one scenario running: a.timer"),
 	))
 	g.Expect(result(log, "rule.a.timer.v1").Reason).To(HaveSuffix("panic: a.timer; only the scenario a.timer was running"))
-	g.Expect(reports.Assemble(log).Summary.Verdicts[reports.Pass]).To(Equal(100))
+	g.Expect(decision.Assemble(log).Summary.Verdicts[reports.Pass]).To(Equal(100))
 }
 
 func TestNoExpectationClearsACrash(t *testing.T) {
@@ -300,7 +301,7 @@ func TestRestartsHaveLimits(t *testing.T) {
 			g.Expect(restartsStatement(log).Text).To(HavePrefix(fmt.Sprintf("Crashes and hangs: %d.", test.crashes)))
 			g.Expect(restartsStatement(log).Details).To(ContainElement(ContainSubstring(test.says)))
 			g.Expect(verdictOf(log, later.id)).To(Equal(test.later))
-			g.Expect(reports.Assemble(log).Summary.Verdicts[reports.Fail]).To(BeZero())
+			g.Expect(decision.Assemble(log).Summary.Verdicts[reports.Fail]).To(BeZero())
 			g.Expect(log.End.Exit).To(Equal(reports.ExitTarget))
 		})
 	}
@@ -326,6 +327,6 @@ func TestAStoredLogWithCrashesGivesTheSameVerdicts(t *testing.T) {
 	again, err := engine.EvaluateRecording(r.suite().Checks, recording, engine.LatenessPolicy{})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(verdicts(again)).To(Equal(verdicts(log)))
-	g.Expect(reports.Assemble(again).Summary.Verdicts[reports.Pass]).To(Equal(10))
+	g.Expect(decision.Assemble(again).Summary.Verdicts[reports.Pass]).To(Equal(10))
 	g.Expect(again.End.Exit).To(Equal(reports.ExitTarget))
 }

@@ -37,6 +37,14 @@ type Asserted struct {
 	code string
 }
 
+// cause returns the narrower reason code that a matcher gives its failure, or "".
+func (a Asserted) cause() string {
+	if m, hasCause := a.Matcher.(interface{ Cause(actual any) string }); hasCause {
+		return m.Cause(a.Actual)
+	}
+	return ""
+}
+
 // Diagnosis is the step that went wrong.
 type Diagnosis struct {
 	reports.Deviation
@@ -88,11 +96,16 @@ func (b *evaluation) diagnose(c Check, result reports.Result) reports.Result {
 func (b *evaluation) withLaterFailures(c Check, result reports.Result, own []Asserted) reports.Result {
 	first := slices.IndexFunc(own, func(a Asserted) bool { return a.code != "" })
 	for i, a := range own {
+		if i == first && a.cause() != "" {
+			result.Symptoms = result.Observed()
+			result.Symptoms[0].Cause = a.cause()
+		}
 		if i == first || a.code == "" {
 			continue
 		}
 
-		s := reports.Symptom{Code: a.code, Case: reports.CaseLaterAssertion, IsUnproven: b.isDueToSlowness(c, i, a.code)}
+		isUnproven := a.code == reports.CodeUnobserved || b.isDueToSlowness(c, i, a.code)
+		s := reports.Symptom{Code: a.code, Cause: a.cause(), Case: reports.CaseLaterAssertion, IsUnproven: isUnproven}
 		if !slices.Contains(result.Symptoms, s) {
 			result.Symptoms = append(result.Observed(), s)
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -51,7 +52,7 @@ func withResults(checks []Check, log *reports.Log, results []reports.Result, tru
 	again.Results = results
 	again.Canaries = Canaries(trust)
 	if log.End != nil {
-		again.End = new(reports.Complete(&again, log.End.Lasted))
+		again.End = new(decision.Complete(&again, log.End.Lasted))
 	}
 	return &again
 }

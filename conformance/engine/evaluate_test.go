@@ -8,6 +8,7 @@ import (
 	"github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -269,7 +270,7 @@ func TestTheFirstFailedAssertionHidesNoLaterFailure(t *testing.T) {
 		}
 	})
 	c.Diagnose = func(engine.Failure) (engine.Diagnosis, bool) { return engine.Diagnosis{}, false }
-	known := reports.Expecting(c.ID, []reports.Symptom{{Code: "text"}})
+	known := decision.Expecting(c.ID, []reports.Symptom{{Code: "text"}})
 
 	for name, test := range map[string]struct {
 		answer, lateness time.Duration
@@ -286,7 +287,7 @@ func TestTheFirstFailedAssertionHidesNoLaterFailure(t *testing.T) {
 
 		got := engine.Evaluate([]engine.Check{c}, log, engine.LatenessPolicy{TimedReasons: []string{"too-late", "never"}})[0]
 
-		unexcused := reports.Unexcused(reports.CheckResult{ID: c.ID, Verdict: got.Verdict, Symptoms: got.Symptoms}, known)
+		unexcused := decision.Unexcused(reports.CheckResult{ID: c.ID, Verdict: got.Verdict, Symptoms: got.Symptoms}, known)
 		if len(got.Symptoms) != 3 || len(unexcused) != test.unexcused {
 			t.Errorf("%s: expected %d of 3 symptoms to be new, found %v of %v", name, test.unexcused, unexcused, got.Symptoms)
 		}

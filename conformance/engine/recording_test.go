@@ -8,6 +8,7 @@ import (
 	"github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -36,5 +37,5 @@ func TestRecordingGivesTheSameReport(t *testing.T) {
 	defer recording.Close()
 	again, err := engine.EvaluateRecording(checks, recording, engine.LatenessPolicy{})
 	g.Expect(err).NotTo(gomega.HaveOccurred())
-	g.Expect(reports.Assemble(again)).To(gomega.Equal(reports.Assemble(engine.EvaluateLog(checks, log, engine.LatenessPolicy{}))))
+	g.Expect(decision.Assemble(again)).To(gomega.Equal(decision.Assemble(engine.EvaluateLog(checks, log, engine.LatenessPolicy{}))))
 }

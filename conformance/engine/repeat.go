@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -213,7 +214,7 @@ func hasSlowAnswer(events []reports.Event, limit time.Duration) bool {
 
 func isExpected(expectations []reports.Expectation, c Check, result reports.Result) bool {
 	results := []reports.CheckResult{{ID: c.ID, Verdict: result.Verdict, Code: result.Code, Deviation: result.Deviation, Symptoms: result.Observed()}}
-	reports.Apply(expectations, results)
+	decision.Apply(expectations, results)
 	return results[0].Expectation.Status == reports.Expected
 }
 

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -141,7 +142,7 @@ func (r *run[E]) evaluate(ctx context.Context) {
 	if r.Confirm != nil && r.log.Stop == nil {
 		r.confirm(ctx)
 	}
-	r.write(reports.Complete(&r.log, time.Since(r.start)))
+	r.write(decision.Complete(&r.log, time.Since(r.start)))
 }
 
 func (r *run[E]) confirm(ctx context.Context) {

@@ -17,6 +17,7 @@ requirements:
     expected: a refusal of each operation
     defects:
       - id: history-needs-no-login
+        severe: true
         versions: [1.4.1..1.4.3, 2.0.0..2.0.2]
         only: [authentication]
         simulatedIn: []
@@ -86,6 +87,7 @@ requirements:
     expected: success for each operation
     defects:
       - id: v2-permission-of-default-namespace
+        severe: true
         versions: [2.2.0..2.3.2]
         only: [authentication]
         simulatedIn: []
@@ -141,6 +143,7 @@ requirements:
     variants: [token-http, token-grpc, permission-http, permission-grpc]
     defects:
       - id: batch-needs-no-login
+        severe: true
         versions: [2.1.1..2.2.0]
         only: [authentication]
         simulatedIn: []
@@ -172,6 +175,7 @@ requirements:
     variants: [v1, v3]
     defects:
       - id: clone-open-by-default
+        severe: true
         versions: [3.0.3..]
         only: [authentication, open-to-clients]
         simulatedIn: []
@@ -212,6 +216,7 @@ requirements:
     variants: *login
     defects:
       - id: user-agent-skips-login
+        severe: true
         versions: [1.4.1..1.4.4, 2.0.0]
         only: [authentication]
         effect: While nacos.core.auth.enable.userAgentAuthWhite is true, as shipped, the User-Agent Nacos-Server needs no login.
@@ -417,6 +422,7 @@ requirements:
     variants: [request]
     defects:
       - id: blank-accounts-created
+        severe: true
         versions: [..3.0.2]
         only: [authentication]
         effect: The server creates users with an empty name or password.
@@ -431,6 +437,7 @@ requirements:
     variants: [anonymous, user]
     defects:
       - id: accounts-open-by-default
+        severe: true
         versions: [3.0.0..3.2.3, 3.3.0-SNAPSHOT]
         fixSource: The manual says
         only: [authentication, open-to-clients]
@@ -481,6 +488,7 @@ requirements:
     variants: [login]
     defects:
       - id: password-change-needs-client-switch
+        severe: true
         versions: [3.0.0..]
         only: [authentication, open-to-clients]
         simulatedIn: []
@@ -496,6 +504,7 @@ requirements:
     variants: [login]
     defects:
       - id: refused-password-change-applied
+        severe: true
         versions: [1.4.1..1.4.4, 2.0.0..2.0.4]
         only: [authentication]
         simulatedIn: ["2.0"]
@@ -517,6 +526,7 @@ requirements:
     variants: [request]
     defects:
       - id: deleted-user-keeps-access
+        severe: true
         versions: [1.4..]
         only: [authentication]
         effect: A deleted user keeps its roles, and its token works until it expires. Delete the roles first.

@@ -313,6 +313,7 @@ requirements:
     variants: [v2, v3]
     defects:
       - id: only-v1-forwarded
+        severe: true
         versions: [2.2.0..3.2.1]
         only: [cluster]
         effect: An instance that registers over v2 or v3 at a node that is not responsible for it never reaches the other nodes.
@@ -493,6 +494,7 @@ requirements:
       "2.5": {expected: "one success, whose content all nodes serve {window} later", window: "(0s, 1.1s]"}
     defects:
       - id: cas-loser-served
+        severe: true
         versions: [2.0..]
         only: [cluster, embedded-storage]
         simulatedIn: []

@@ -122,6 +122,7 @@ requirements:
       - the source of these clients, and of nacos-sdk-csharp 1.3.10
     defects:
       - id: go-client-cannot-register
+        severe: true
         versions: [1.4.4..1.4]
         effect: nacos-sdk-go 1.x cannot register instances, because it sends the parameters in the request body.
         checks: [go-v1]

@@ -71,6 +71,7 @@ requirements:
     variants: [namespace-http, namespace-grpc, group-http, group-grpc, data-id-http, data-id-grpc]
     defects:
       - id: v2-read-ignores-namespace
+        severe: true
         versions: [2.5.0]
         effect: A read of a configuration over v2 ignores the namespace, and serves that of the default namespace.
         checks: [namespace-v2, group-v2, data-id-v2]
@@ -98,6 +99,7 @@ requirements:
     variants: [namespace-v1, namespace-v3, group-v1, group-v3, data-id-v1, data-id-v3]
     defects:
       - id: mysql-schema-ignores-case
+        severe: true
         versions: [3.2.0..3.2.3, 3.3.0-SNAPSHOT]
         fixSource: For new databases, a merged pull request suggests
         only: [mysql]
@@ -212,6 +214,7 @@ requirements:
     expected: an error, or the published content
     defects:
       - id: oversized-publication-lost
+        severe: true
         versions: [..3.0.3]
         only: [embedded-storage]
         simulatedIn: ["1.4", "2.0", "2.2", "2.5", "3.0"]
@@ -245,6 +248,7 @@ requirements:
         explore: [{differences: 'publish\.\w+\.outcome', steps: 'import-config|clone-config|delete-config-by-id', lastStep: cas=}]
         sources: [measured on 3.0.3; see ConfigMigrateService.publishConfigMigrate]
       - id: cas-over-http-lost
+        severe: true
         versions: [2.3.0..2.3.1]
         effect: Over HTTP, a publication that names the right MD5 is acknowledged, but has no effect.
         checks: [v1, v2]
@@ -273,6 +277,7 @@ requirements:
       "2.5": {expected: an error}
     defects:
       - id: cas-conflict-acknowledged
+        severe: true
         versions: [2.0..2.3.1]
         only: [embedded-storage]
         effect: With embedded storage, a publication that loses a compare-and-set is acknowledged, although it has no effect.
@@ -293,6 +298,7 @@ requirements:
       "2.5": {expected: its content}
     defects:
       - id: cas-losers-acknowledged
+        severe: true
         versions: [2.0..2.3.1]
         only: [embedded-storage]
         effect: With embedded storage, all writers of a compare-and-set believe that they have won.
@@ -430,6 +436,7 @@ requirements:
     variants: [grpc]
     defects:
       - id: listened-list-empty
+        severe: true
         versions: [2.3.1..2.3.2]
         simulatedIn: []
         effect: The query for listeners by IP address finds nothing.
@@ -557,6 +564,7 @@ requirements:
     variants: [http]
     defects:
       - id: rollback-loses-type
+        severe: true
         versions: [..2.4.3]
         effect: The history does not have the type of a configuration, so a rollback in the console turns it into text.
         checks: [v1, v2]
@@ -620,6 +628,7 @@ requirements:
     variants: *management
     defects:
       - id: search-by-tag-fails
+        severe: true
         versions: [2.3.0]
         effect: An exact search for configurations with a tag fails with status 500.
         checks: [v1]
@@ -648,6 +657,7 @@ requirements:
     variants: *management
     defects:
       - id: ids-cross-namespaces
+        severe: true
         versions: [..2.5.2, 3.0.0..3.2.2, 3.3.0-SNAPSHOT]
         fixSource: Merged pull requests suggest
         simulatedIn: ["1.4", "2.0", "2.2", "2.5", "3.0", "3.2"]
@@ -696,6 +706,7 @@ requirements:
     variants: *management
     defects:
       - id: export-loses-tags
+        severe: true
         versions: [1.4.2..]
         effect: An export and an import lose the tags of configurations. Since 3.0 an archive over v1 has them, but no import stores them.
         checks: [v1, v3]
@@ -712,6 +723,7 @@ requirements:
     variants: *management
     defects:
       - id: skipped-import-served
+        severe: true
         versions: ["2.5"]
         only: [cluster, embedded-storage]
         simulatedIn: []

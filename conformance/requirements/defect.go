@@ -30,6 +30,8 @@ type Defect struct {
 	Checks []string
 	// AlsoFails are the checks of other requirements that fail with them.
 	AlsoFails []string
+	// Severe is true if those checks can fail with open access, or with data that a read lacks.
+	Severe bool
 	// Chaos says how the defect shows in chaos runs.
 	Chaos []Symptom
 	// Exemptions say how it shows in the sweep and in explore.
@@ -52,6 +54,7 @@ type Symptom struct {
 func (e defectEntry) defect(r Requirement, variants []string, p *problems) Defect {
 	d := Defect{ID: e.ID, Versions: e.Versions, Effect: e.Effect, Sources: r.Sources, AlsoFails: e.AlsoFails}
 	d.FixUnknown = e.FixUnknown
+	d.Severe = e.Severe
 	d.Workaround = e.Workaround
 	d.Exemptions = e.Exemptions
 	e.Exemptions.check("defect "+e.ID, p)

@@ -80,6 +80,7 @@ requirements:
       "3.0": {notTested: "it is only known that 3.1.0 lists the weight 1"}
     defects:
       - id: nan-weight-breaks-lists
+        severe: true
         versions: [1.4..2.5]
         effect: After one registration with the weight NaN, instance lists contain a text instead of a number, and many clients cannot read them.
         checks: [legacy]

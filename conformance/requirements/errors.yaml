@@ -111,6 +111,7 @@ requirements:
     expected: "a service whose namespace has 64 characters, its group 128, its name 512, and its metadata 1024"
     defects:
       - id: long-service-lost
+        severe: true
         versions: [1.4.1..1.4.8]
         effect: Creating a service whose names together are too long for a file name returns success, but the service does not exist.
         checks: [v1]

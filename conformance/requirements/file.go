@@ -92,6 +92,8 @@ type defectEntry struct {
 	FixSource string `yaml:"fixSource"`
 	// Only are the conditions that a deployment with the defect meets: cluster, single, embedded-storage, mysql, authentication.
 	Only []Condition `yaml:"only"`
+	// Severe is true if the checks can fail with open access, or with data that a read lacks. Otherwise the defect excuses neither.
+	Severe bool `yaml:"severe"`
 	// Chaos says how the defect shows in chaos runs.
 	Chaos []Symptom `yaml:"chaos"`
 	// Exemptions are the keys sweep and explore, which say how the defect shows there.

@@ -451,6 +451,7 @@ requirements:
     variants: [restart]
     defects:
       - id: unhealthy-after-restart
+        severe: true
         versions: [2.0..3.3.0-SNAPSHOT]
         fixSource: The release notes say
         simulatedIn: []

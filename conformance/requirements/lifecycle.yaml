@@ -105,6 +105,7 @@ requirements:
     variants: [v3]
     defects:
       - id: list-without-cluster-incomplete
+        severe: true
         versions: [3.0..3.2.0]
         effect: An instance list over v3 that names no cluster omits the instances of all clusters but DEFAULT.
         checks: [v3]
@@ -287,10 +288,12 @@ requirements:
     expected: registered with the weight in the body
     defects:
       - id: registration-in-form-rejected
+        severe: true
         versions: [1.4.4..1.4]
         effect: Unless nacos.core.auth.enabled is true, a registration with its parameters in the request body is rejected.
         checks: [v1]
       - id: form-lost-in-distro-filter
+        severe: true
         versions: [3.2.2..]
         effect: >-
           Unless nacos.core.auth.enabled is true, a registration over v3 with its parameters in the request body is rejected with
@@ -1942,6 +1945,7 @@ requirements:
     variants: [v1, v3]
     defects:
       - id: settings-lost-with-instance-metadata
+        severe: true
         versions: [2.0..2.4.3]
         effect: A minute after the last instance that an operator had changed is gone, its service loses its threshold, metadata and clusters.
         checks: [v1]
@@ -1973,6 +1977,7 @@ requirements:
     variants: [legacy]
     defects:
       - id: nameless-service-breaks-lists
+        severe: true
         versions: ["2.5"]
         simulatedIn: []
         effect: After one request with an empty service name or group, every service list of the namespace returns status 400.

@@ -14,6 +14,7 @@ requirements:
     sources: [the maintainer client of Nacos 3 manages namespaces with these requests, &all "measured on 1.4.8, 2.5.1 and 3.0.3"]
     defects:
       - id: namespaces-unreadable-on-derby
+        severe: true
         versions: [2.4.2]
         only: [embedded-storage]
         simulatedIn: []
@@ -107,6 +108,7 @@ requirements:
     variants: [http, grpc]
     defects:
       - id: public-is-another-namespace
+        severe: true
         versions: [2.5.0..2.5.1]
         simulatedIn: ["2.5"]
         effect: Over HTTP, a configuration of the default namespace is not found under the name public, not even if it was published so.
@@ -122,6 +124,7 @@ requirements:
     variants: [grpc]
     defects:
       - id: public-listener-loops
+        severe: true
         versions: [2.0..2.5]
         effect: A client with the namespace public is never notified, and can read its configuration in a loop. Leave the namespace empty.
         checks: [grpc]
@@ -147,6 +150,7 @@ requirements:
     variants: [absent-v1, empty-v1, empty-grpc]
     defects:
       - id: empty-namespace-in-poll
+        severe: true
         versions: [3.0.0]
         simulatedIn: []
         effect: A long poll whose namespace is empty, as the Python client sends it, is never notified.

@@ -242,6 +242,7 @@ requirements:
     variants: [v1, v3]
     defects:
       - id: lists-stop-with-pushes
+        severe: true
         versions: [2.0..]
         effect: While pushes are switched off, instance lists of known services do not change, so that clients keep calling instances that have stopped.
         checks: [v1, v3]
@@ -293,6 +294,7 @@ requirements:
     variants: [v2, v3]
     defects:
       - id: subscribers-need-address
+        severe: true
         versions: [2.2.0..2.4.3]
         simulatedIn: []
         effect: Without an address in the request, the list of clients that have subscribed a service is empty.
@@ -319,6 +321,7 @@ requirements:
         explore: [{differences: 'list-publishers\.v2\.entries', steps: register-batch}]
         sources: [measured on 2.2.3; see ClientInfoControllerV2]
       - id: publishers-need-address
+        severe: true
         versions: [2.2.0..2.5]
         effect: Without an address in the request, the list of clients that have registered a service is empty.
         checks: [v2]

@@ -202,6 +202,7 @@ requirements:
     expected: no old list after a second change whose push was acknowledged
     defects:
       - id: outdated-datagram-repeated
+        severe: true
         versions: [1.4..3.0]
         effect: >-
           When the acknowledgement of a push over UDP is lost, clients of Nacos 1.x get the old list again 10 s later and use it

@@ -203,6 +203,7 @@ requirements:
     variants: [v1, v3]
     defects:
       - id: list-with-instances-empty
+        severe: true
         versions: [2.0.0..2.0.1]
         effect: The service list for administrators has an empty body when it is requested with instances.
         checks: [v1]
@@ -275,6 +276,7 @@ requirements:
     variants: [v1]
     defects:
       - id: names-in-wrong-property
+        severe: true
         versions: [2.2.1..2.5]
         effect: The list of service names is in the property META-INF/services, where clients of earlier versions do not find it.
         checks: [v1]

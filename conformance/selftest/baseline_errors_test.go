@@ -8,6 +8,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
@@ -31,7 +32,7 @@ func (f flakyRoute) run(t *testing.T, n int64, o conformance.Options) (run *repo
 		o.Sweep = true
 		o.Options = engine.Options{Select: f.selected}
 		o.Header.Line = line
-		run = reports.Assemble(record(t, o))
+		run = decision.Assemble(record(t, o))
 	})
 	return run, requests.Load() / n
 }
@@ -91,7 +92,7 @@ func TestARegistrationThatEndsWithOneDroppedConnectionIsNoChange(t *testing.T) {
 			o.Sweep = true
 			o.Options = engine.Options{Select: []string{"naming.sweep.register.grpc"}}
 			o.Header.Line = line
-			run = reports.Assemble(record(t, o))
+			run = decision.Assemble(record(t, o))
 		})
 		return run
 	}

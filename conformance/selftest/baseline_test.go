@@ -15,6 +15,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
@@ -58,7 +59,7 @@ func (b build) test(t *testing.T, baseline *conformance.Baseline, selected ...st
 
 	kept = conformance.NewBaseline()
 	withServerOf(t, b.line, []refserver.Option{refserver.WithBehaviour(changed)}, func(t *testing.T, source *embedded.Source) {
-		run = reports.Assemble(record(t, conformance.Options{
+		run = decision.Assemble(record(t, conformance.Options{
 			Source: source, Sweep: true, Options: engine.Options{Select: selected, Tiers: b.tiers}, Header: reports.Header{Line: b.line},
 			Keep: kept, Baseline: baseline, Accepted: b.accepted, Operations: b.operations,
 		}))
@@ -231,11 +232,11 @@ func TestARunningServerEqualsItsOwnBaseline(t *testing.T) {
 
 		o := conformance.Options{Source: fixtures.NewRemote(target), Sweep: true, Header: reports.Header{Line: line}, Keep: conformance.NewBaseline()}
 		o.Select = []string{"config.sweep.list-", "config.sweep.export", "config.sweep.search-configs", "config.sweep.delete-config.v1", "auth.sweep.l"}
-		g.Expect(reports.Assemble(record(t, o)).Exit).To(BeZero())
+		g.Expect(decision.Assemble(record(t, o)).Exit).To(BeZero())
 
 		o.Baseline = writeAndRead(t, o.Keep, dir)
 		o.Keep = nil
-		again := reports.Assemble(record(t, o))
+		again := decision.Assemble(record(t, o))
 		g.Expect(causesOf(again)).To(BeEmpty())
 		g.Expect(again.Exit).To(BeZero())
 		g.Expect(again.Statements).NotTo(ContainElement(HaveField("Topic", "not-compared")))
@@ -265,7 +266,7 @@ func TestChangesOfSwitchesAndBuiltInItemsAreUndone(t *testing.T) {
 			o := conformance.Options{Source: fixtures.NewRemote(target), Sweep: true, Header: reports.Header{Line: line}, Keep: conformance.NewBaseline()}
 			o.Destructive = true
 			o.Select = []string{"ops.sweep.harmful", "namespace.sweep.harmful", "namespace.sweep.get-namespace"}
-			run := reports.Assemble(record(t, o))
+			run := decision.Assemble(record(t, o))
 			NewWithT(t).Expect(run.Exit).To(BeZero(), "line %s: %v", line, run.Statements)
 		})
 	}

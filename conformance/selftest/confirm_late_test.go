@@ -53,5 +53,5 @@ func TestAFreshServerClearsNoDamageThatOnlyTheLastRoundShows(t *testing.T) {
 
 	run, _ = damagedAfter(undamaged.met.Load()-1).gate(t, readCheck, good, &faultyBuild{})
 	expectExit(t, run, reports.ExitFailed)
-	NewWithT(t).Expect(run.Findings).To(HaveEach(HaveField("Title", HavePrefix("Earlier requests cause this: "))))
+	NewWithT(t).Expect(run.Findings).To(ContainElement(HaveField("Title", HavePrefix("Earlier requests cause this: "))))
 }

@@ -14,6 +14,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -31,7 +32,7 @@ func gateWith(t *testing.T, checks string, old *conformance.Baseline, prepare fu
 		prepare(t, &o)
 		o.Source, _ = o.Fresh(t.Context())
 		o.Source.Close() // it only frees the port of onOnePort, as the command does before the next start
-		run = reports.Assemble(record(t, o))
+		run = decision.Assemble(record(t, o))
 	})
 	return run, o.Keep
 }
@@ -63,7 +64,7 @@ func TestARestartOfTheFirstServerClearsNoDamage(t *testing.T) {
 
 	_, good := gateWith(t, checks, nil, build(false))
 	run, _ := gateWith(t, checks, good, build(true))
-	NewWithT(t).Expect(run.Suspects).To(ConsistOf(HaveField("Decision", reports.DecisionChanged)))
+	NewWithT(t).Expect(run.Suspects).To(ConsistOf(HaveField("Decision", reports.DecisionFailed)))
 }
 
 // gateWithLostWay tests a build that cannot register over v2, with a check that does not need that.

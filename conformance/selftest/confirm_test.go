@@ -16,6 +16,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -132,7 +133,7 @@ func (b *faultyBuild) gate(t *testing.T, check string, baseline *conformance.Bas
 		if old != nil {
 			o.Base = old.starter(t, check)
 		}
-		run = reports.Assemble(record(t, o))
+		run = decision.Assemble(record(t, o))
 	})
 	return run, writeAndRead(t, kept, t.TempDir())
 }
@@ -148,19 +149,19 @@ func TestASuspectCountsOnlyIfItIsConfirmed(t *testing.T) {
 			decision   reports.Decision
 			exit       int
 		}{
-			"the new build has it":         {always(), &faultyBuild{}, reports.DecisionChanged, reports.ExitFailed},
-			"the same without a base":      {always(), nil, reports.DecisionChanged, reports.ExitFailed},
-			"both builds have it":          {always(), always(), reports.DecisionVaries, reports.ExitExpected},
-			"one start has it":             {&faultyBuild{fault: f, every: 1, faultyStarts: 1}, nil, reports.DecisionNotReproduced, reports.ExitExpected},
-			"the new build starts once":    {&faultyBuild{fault: f, every: 1, workingStarts: 1}, nil, reports.DecisionNotRepeated, reports.ExitInconclusive},
-			"the old build does not start": {always(), &faultyBuild{workingStarts: -1}, reports.DecisionNotRepeated, reports.ExitInconclusive},
+			"the new build has it":         {always(), &faultyBuild{}, reports.DecisionFailed, reports.ExitFailed},
+			"the same without a base":      {always(), nil, reports.DecisionFailed, reports.ExitFailed},
+			"both builds have it":          {always(), always(), reports.DecisionKnown, reports.ExitExpected},
+			"one start has it":             {&faultyBuild{fault: f, every: 1, faultyStarts: 1}, nil, reports.DecisionFlaky, reports.ExitExpected},
+			"the new build starts once":    {&faultyBuild{fault: f, every: 1, workingStarts: 1}, nil, reports.DecisionUndecided, reports.ExitInconclusive},
+			"the old build does not start": {always(), &faultyBuild{workingStarts: -1}, reports.DecisionUndecided, reports.ExitInconclusive},
 		} {
 			t.Run(f.check+": "+name, func(t *testing.T) {
 				run, next := test.build.gate(t, f.check, baseline, test.old)
 				expectExit(t, run, test.exit)
 				NewWithT(t).Expect(run.Suspects).To(HaveEach(HaveField("Decision", test.decision)))
 
-				if test.decision == reports.DecisionNotReproduced { // the accident is not part of the next baseline
+				if test.decision == reports.DecisionFlaky { // the accident is not part of the next baseline
 					run, _ = always().gate(t, f.check, next, nil)
 					expectExit(t, run, reports.ExitFailed)
 				}
@@ -351,7 +352,7 @@ func TestAFreshServerClearsNoDamageByEarlierRequests(t *testing.T) {
 
 		run, _ = afterClusterUpdate(f).gate(t, checks, good, afterClusterUpdate(f))
 		expectExit(t, run, reports.ExitExpected)
-		g.Expect(run.Suspects).To(HaveEach(HaveField("Decision", reports.DecisionVaries)))
+		g.Expect(run.Suspects).To(HaveEach(HaveField("Decision", reports.DecisionKnown)))
 
 		run, _ = afterClusterUpdate(f).gate(t, checks, good, &faultyBuild{workingStarts: 1})
 		expectExit(t, run, reports.ExitInconclusive)

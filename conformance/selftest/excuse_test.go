@@ -8,6 +8,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/match"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
@@ -54,7 +55,7 @@ func TestAnExcusedMutantHidesNoOtherMutant(t *testing.T) {
 		t.Run(p.excused.ID+" then "+p.other.ID, func(t *testing.T) {
 			g := NewWithT(t)
 			kept := conformance.NewBaseline()
-			first := reports.Assemble(p.record(t, p.excused, conformance.Options{Keep: kept}))
+			first := decision.Assemble(p.record(t, p.excused, conformance.Options{Keep: kept}))
 			baseline := writeAndRead(t, kept, t.TempDir())
 
 			file := filepath.Join(t.TempDir(), "known.yaml")
@@ -64,11 +65,11 @@ func TestAnExcusedMutantHidesNoOtherMutant(t *testing.T) {
 
 			for exit, m := range map[int]mutants.Mutant{reports.ExitExpected: p.excused, reports.ExitFailed: p.other} {
 				log := p.record(t, m, conformance.Options{Baseline: baseline})
-				expectExit(t, reports.Assemble(log), exit)
+				expectExit(t, decision.Assemble(log), exit)
 
 				log.Header.Baseline = nil
 				log.Expectations = known.Reports()
-				expectExit(t, reports.Assemble(log), exit)
+				expectExit(t, decision.Assemble(log), exit)
 			}
 		})
 	}

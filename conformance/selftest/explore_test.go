@@ -14,6 +14,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
@@ -70,7 +71,7 @@ func (x exploration) run(t *testing.T) (run *reports.Run) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		run = reports.Assemble(log)
+		run = decision.Assemble(log)
 		if x.after != nil {
 			x.after()
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
@@ -207,7 +208,7 @@ func TestRefusedStepBeginsTheEvidence(t *testing.T) {
 // TestOtherListsLackNoInstances: the list of namespaces over v2 has the form of a list of instances over v3.
 func TestOtherListsLackNoInstances(t *testing.T) {
 	server := embedded.Options{Line: line, Mutant: "namespace.creation-lost"}
-	run := reports.Assemble(recordChecks(t, server, engine.Options{Select: []string{"namespace.created.v2"}}))
+	run := decision.Assemble(recordChecks(t, server, engine.Options{Select: []string{"namespace.created.v2"}}))
 	checkFindings(t, run, strings.TrimSuffix(checksByLine()[line]["namespace.created.v2"].Rule.Violation, "."))
 }
 
@@ -218,7 +219,7 @@ func runWith(t *testing.T, on, selection string, rewrite behaviour.Rewrite) *rep
 	}
 	b.Mutation.Rewrites = []behaviour.Rewrite{rewrite}
 	server := embedded.Options{Line: on, Options: []refserver.Option{refserver.WithBehaviour(b)}}
-	return reports.Assemble(recordChecks(t, server, engine.Options{Select: []string{selection}}))
+	return decision.Assemble(recordChecks(t, server, engine.Options{Select: []string{selection}}))
 }
 
 func checkFindings(t *testing.T, run *reports.Run, title string) {
@@ -254,7 +255,7 @@ func (c oneCause) evaluate(t *testing.T, recorded *reports.Log) *reports.Run {
 			checks = append(checks, check)
 		}
 	}
-	return reports.Assemble(engine.EvaluateLog(checks, &log, conformance.Trust()))
+	return decision.Assemble(engine.EvaluateLog(checks, &log, conformance.Trust()))
 }
 
 // change reports whether it has changed the response of the event.

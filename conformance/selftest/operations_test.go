@@ -10,6 +10,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
@@ -90,7 +91,7 @@ func TestADescribedRouteThatLosesItsLoginFailsItsOwnCheck(t *testing.T) {
 			target.Password = "secret"
 			g.Expect(target.LogIn(t.Context())).To(Succeed())
 
-			run = reports.Assemble(record(t, conformance.Options{
+			run = decision.Assemble(record(t, conformance.Options{
 				Source: source, Sweep: true, Options: engine.Options{Select: []string{check}}, Header: reports.Header{Line: "3.2"},
 				Keep: kept, Baseline: baseline, Operations: operations,
 			}))

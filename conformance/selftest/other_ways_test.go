@@ -11,6 +11,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
@@ -35,7 +36,7 @@ func runWithoutHTTP(t *testing.T, change func(*behaviour.Behaviour), o conforman
 		o.Source = startedRemote{fixtures.NewRemote(&target, fixtures.HTTP)}
 		o.Sweep = true
 		o.Tiers = usualTiers
-		run = reports.Assemble(record(t, o))
+		run = decision.Assemble(record(t, o))
 	})
 	return run
 }
@@ -98,7 +99,7 @@ func TestScenariosCreateTheNamespacesThatAServerNeeds(t *testing.T) {
 		})
 
 		search := engine.Options{Select: []string{"naming.service.search.v1"}}
-		run := reports.Assemble(record(t, conformance.Options{Source: startedRemote{fixtures.NewRemote(&target)}, Options: search}))
+		run := decision.Assemble(record(t, conformance.Options{Source: startedRemote{fixtures.NewRemote(&target)}, Options: search}))
 		NewWithT(t).Expect(run.Summary.Verdicts[reports.Pass]).To(Equal(1), "%v", run.Findings)
 	})
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/suites"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
@@ -94,7 +95,7 @@ func TestOnlyAServerThatCanReachUsFailsForNotDoingSo(t *testing.T) {
 					Options: engine.Options{Select: []string{healthCheck, udpCheck, "naming.lifecycle.default-weight.v1"}},
 				})
 				g.Expect(err).NotTo(HaveOccurred())
-				run := reports.Assemble(log)
+				run := decision.Assemble(log)
 				verdicts := And(HaveKeyWithValue(healthCheck, c.health), HaveKeyWithValue(udpCheck, c.udp))
 				g.Expect(chosenVerdicts(log)).To(verdicts)
 				g.Expect(chosenVerdicts(judgeAgain(g, log))).To(verdicts)

@@ -9,6 +9,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
@@ -45,7 +46,7 @@ func testServers(t *testing.T, check string, known *fixtures.Expectations, first
 		g.Expect(err).To(Succeed())
 		defer source.Close()
 
-		o := conformance.Options{Source: source, Expectations: known.Reports(), Catalogue: known.Catalogue}
+		o := conformance.Options{Source: source, Expectations: known.Reports(), Catalogue: known.Catalogue, Keep: conformance.NewBaseline()}
 		o.Select = []string{check}
 		o.Fresh = func(context.Context) (fixtures.Source, error) {
 			hasRepeated = true
@@ -54,12 +55,12 @@ func testServers(t *testing.T, check string, known *fixtures.Expectations, first
 
 		log, err := conformance.Run(t.Context(), o)
 		g.Expect(err).To(Succeed())
-		run = reports.Assemble(log)
+		run = decision.Assemble(log)
 	})
 	return run, hasRepeated
 }
 
-func TestARepetitionClearsOnlyFailuresAboutTime(t *testing.T) {
+func TestRepetitionsClearAllButSevereFailures(t *testing.T) {
 	testenv.Repetitive(t)
 	const (
 		pushed  = "naming.push.change-pushed.registration-udp"
@@ -79,7 +80,7 @@ func TestARepetitionClearsOnlyFailuresAboutTime(t *testing.T) {
 		{pushed, "correct", "late pushes", "correct", true, reports.ExitExpected},
 		{pushed, "correct", "late pushes", "late pushes", true, reports.ExitFailed},
 		{pushed, "correct", "late pushes", "no pushes", true, reports.ExitFailed},
-		{pushed, "correct", "no pushes", "correct", false, reports.ExitFailed},
+		{pushed, "correct", "no pushes", "correct", true, reports.ExitExpected},
 		{pushed, "late pushes", "no pushes", "late pushes", true, reports.ExitExpected},
 		{pushed, "late pushes", "no pushes", "no pushes", true, reports.ExitFailed},
 		{pushed, "no pushes", "correct", "no pushes", true, reports.ExitExpected},
@@ -88,12 +89,11 @@ func TestARepetitionClearsOnlyFailuresAboutTime(t *testing.T) {
 		{removed, "correct", "lost data", "correct", false, reports.ExitFailed},
 		{staying, "correct", "late health", "correct", true, reports.ExitExpected},
 		{staying, "correct", "late health", "late health", true, reports.ExitFailed},
-		{staying, "correct", "early removal", "correct", false, reports.ExitFailed},
+		{staying, "correct", "early removal", "correct", true, reports.ExitExpected},
 		{staying, "late health", "correct", "correct", false, reports.ExitExpected},
-		{staying, "late health", "early removal", "correct", false, reports.ExitFailed},
+		{staying, "late health", "early removal", "early removal", true, reports.ExitFailed},
 		{visible, "correct", "lost data", "correct", false, reports.ExitFailed},
 	}, 4) {
-		g := NewWithT(t)
 		known := &fixtures.Expectations{Catalogue: checkid.Version()}
 		if c.written != "correct" {
 			first, _ := testServers(t, c.check, &fixtures.Expectations{}, c.written, "")
@@ -101,7 +101,8 @@ func TestARepetitionClearsOnlyFailuresAboutTime(t *testing.T) {
 		}
 
 		run, hasRepeated := testServers(t, c.check, known, c.first, c.second)
-		g.Expect(hasRepeated).To(Equal(c.isRepeated), "%+v: %+v", c, run.Findings)
-		g.Expect(run.Exit).To(Equal(c.exit), "%+v: %+v", c, run.Findings)
+		if hasRepeated != c.isRepeated || run.Exit != c.exit {
+			t.Errorf("%+v: found a repetition: %t, the exit code %d, and %v", c, hasRepeated, run.Exit, run.Suspects)
+		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/refserver/mutants"
@@ -75,8 +76,8 @@ func TestScenariosOnOneServerShareItsRestart(t *testing.T) {
 	if restarts != 1 || len(log.Ends) < 3 {
 		t.Errorf("expected one restart for several scenarios, found %d for %d", restarts, len(log.Ends))
 	}
-	shared := reports.Assemble(log).Checks
-	for i, own := range reports.Assemble(recordChecks(t, embedded.Options{Line: line}, chosen)).Checks {
+	shared := decision.Assemble(log).Checks
+	for i, own := range decision.Assemble(recordChecks(t, embedded.Options{Line: line}, chosen)).Checks {
 		if !own.Unselected && shared[i].Verdict != own.Verdict {
 			t.Errorf("%s: expected %s as on a server of its own, found %s: %s", own.ID, own.Verdict, shared[i].Verdict, shared[i].Reason)
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/operations/routes/routestest"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -22,7 +23,7 @@ func testWithJars(t *testing.T, o conformance.Options, jars ...string) (run *rep
 	withServerOf(t, line, nil, func(t *testing.T, source *embedded.Source) {
 		source.Target().Jars = jars
 		o.Source = source
-		run = reports.Assemble(record(t, o))
+		run = decision.Assemble(record(t, o))
 	})
 	return run, writeAndRead(t, o.Keep, t.TempDir())
 }

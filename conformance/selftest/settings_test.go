@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/suites"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
@@ -82,7 +83,7 @@ func TestNewAreasFollowTheSettings(t *testing.T) {
 				}
 			}
 			if test.isLeft != "" {
-				g.Expect(conformance.NotTested(reports.Assemble(log))).To(gomega.ContainElement(gomega.HaveField("Topic", "not-tested")))
+				g.Expect(conformance.NotTested(decision.Assemble(log))).To(gomega.ContainElement(gomega.HaveField("Topic", "not-tested")))
 			}
 			for _, e := range log.Events {
 				if secret := secrets.Find(e.Data); secret != nil {
@@ -118,12 +119,12 @@ func TestAdministratorsNeedALogin(t *testing.T) {
 		g.Expect(log.Header.Statements).To(gomega.ContainElement(gomega.HaveField("Topic", "login")))
 		g.Expect(log.Results).To(result(ofClients, reports.Pass, ""))
 		g.Expect(log.Results).To(result(ofAdministrators, reports.Inapplicable, "--user"))
-		g.Expect(conformance.NotTested(reports.Assemble(log))).To(gomega.ConsistOf(gomega.HaveField("Topic", "areas-not-tested"),
+		g.Expect(conformance.NotTested(decision.Assemble(log))).To(gomega.ConsistOf(gomega.HaveField("Topic", "areas-not-tested"),
 			gomega.HaveField("Details", gomega.ContainElement(gomega.HavePrefix("the server protects its API for administrators")))))
 	})
 	t.Run("only selected checks count as not tested", func(t *testing.T) {
 		log := verdicts(t, true, engine.Options{Select: []string{ofClients, ofAdministrators}})
-		gomega.NewWithT(t).Expect(conformance.NotTested(reports.Assemble(log))).To(gomega.ConsistOf(
+		gomega.NewWithT(t).Expect(conformance.NotTested(decision.Assemble(log))).To(gomega.ConsistOf(
 			gomega.HaveField("Details", gomega.ConsistOf(gomega.HaveSuffix("--user (1)")))))
 	})
 	t.Run("other implementation", func(t *testing.T) {

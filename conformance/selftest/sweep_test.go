@@ -11,6 +11,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
@@ -56,14 +57,14 @@ func TestSweepNamesTheFailingCase(t *testing.T) {
 	withServer(t, []refserver.Option{refserver.WithBehaviour(b)}, func(t *testing.T, source *embedded.Source) {
 		g := NewWithT(t)
 		log := recordSweep(t, source, "naming.sweep.update", "naming.sweep.get-instance")
-		run := reports.Assemble(log)
+		run := decision.Assemble(log)
 		g.Expect(titlesOf(run)).To(ConsistOf("PUT /v1/ns/instance with weight=2.5 has another effect"))
 		g.Expect(conformance.NotTested(run)).To(ContainElement(HaveField("Text", ContainSubstring("have tested 4 of the "))))
 
 		suites, err := conformance.SuitesOf(log)
 		g.Expect(err).To(Succeed())
 		again := engine.EvaluateLog(suites[len(suites)-1].Checks, log, conformance.Trust())
-		g.Expect(titlesOf(reports.Assemble(again))).To(Equal(titlesOf(run)))
+		g.Expect(titlesOf(decision.Assemble(again))).To(Equal(titlesOf(run)))
 	})
 }
 
@@ -90,7 +91,7 @@ func checkCleanUpOfSweep(t *testing.T, line string) {
 		target.Undo = undo.NewLog(t.Name())
 		g.Expect(target.LogIn(t.Context())).To(Succeed())
 
-		run := reports.Assemble(recordSweep(t, fixtures.NewRemote(target), "sweep"))
+		run := decision.Assemble(recordSweep(t, fixtures.NewRemote(target), "sweep"))
 		g.Expect(titlesOf(run)).To(BeEmpty())
 		g.Expect(run.Exit).To(BeZero())
 
@@ -105,7 +106,7 @@ func TestSweepNoticesWhatRestartsLose(t *testing.T) {
 	withServer(t, nil, func(t *testing.T, source *embedded.Source) {
 		g := NewWithT(t)
 		stored := []string{"naming.sweep.stored", "config.sweep.stored", "namespace.sweep.stored"}
-		g.Expect(reports.Assemble(recordSweep(t, source, stored...)).Exit).To(BeZero())
+		g.Expect(decision.Assemble(recordSweep(t, source, stored...)).Exit).To(BeZero())
 
 		// This server has no data directory, and so loses all with the last restart, the only real one.
 		target := *source.Target()
@@ -118,7 +119,7 @@ func TestSweepNoticesWhatRestartsLose(t *testing.T) {
 			}
 			return source.Target().Restart(ctx)
 		}
-		g.Expect(failures(reports.Assemble(recordSweep(t, oneServer{source, &target}, stored...)))).To(HaveLen(7))
+		g.Expect(failures(decision.Assemble(recordSweep(t, oneServer{source, &target}, stored...)))).To(HaveLen(7))
 	})
 }
 
@@ -127,7 +128,7 @@ func TestOnlyTheStrictSweepComparesTexts(t *testing.T) {
 	b.Mutation.Rewrites = []behaviour.Rewrite{{When: `^POST /nacos/v1/ns/service\?`, InResponse: true, Old: `already exists`, New: `exists already`}}
 
 	withServer(t, []refserver.Option{refserver.WithBehaviour(b)}, func(t *testing.T, source *embedded.Source) {
-		run := reports.Assemble(recordSweep(t, source, "naming.sweep.create-service.v1", "naming.sweep.wording.create-service-v1"))
+		run := decision.Assemble(recordSweep(t, source, "naming.sweep.create-service.v1", "naming.sweep.wording.create-service-v1"))
 		NewWithT(t).Expect(titlesOf(run)).To(ConsistOf("POST /v1/ns/service (again) has another text"))
 	})
 }
@@ -136,7 +137,7 @@ func TestSweepPassesOnANodeOfACluster(t *testing.T) {
 	testenv.Long(t)
 	withServer(t, nil, func(t *testing.T, source *embedded.Source) {
 		g := NewWithT(t)
-		run := reports.Assemble(recordSweep(t, kindsOfTargets["a running cluster"](t, source), "sweep"))
+		run := decision.Assemble(recordSweep(t, kindsOfTargets["a running cluster"](t, source), "sweep"))
 		g.Expect(run.Exit).To(BeZero(), "%q", titlesOf(run))
 		g.Expect(run.Checks).To(ContainElement(And(HaveField("ID", "naming.sweep.register.grpc"), HaveField("Verdict", reports.Pass))))
 	})

@@ -10,10 +10,10 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
-	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // kindsOfTargets give a correct server the abilities that each kind of target has for a run.
@@ -89,7 +89,7 @@ func TestCorrectServerPassesAsEachKindOfTargetWithAnyFlags(t *testing.T) {
 			flags.Select = selected
 			t.Run(fmt.Sprintf("%s, all=%t, destructive=%t, %v", kind, flags.All, flags.Destructive, flags.Tiers), func(t *testing.T) {
 				withServer(t, nil, func(t *testing.T, source *embedded.Source) {
-					run := reports.Assemble(record(t, conformance.Options{Source: open(t, source), Sweep: true, Options: flags}))
+					run := decision.Assemble(record(t, conformance.Options{Source: open(t, source), Sweep: true, Options: flags}))
 					NewWithT(t).Expect(run.Exit).To(BeZero(), "%q", titlesOf(run))
 				})
 			})
@@ -107,7 +107,7 @@ func TestDroppedConnectionIsNoAcceptedRequest(t *testing.T) {
 		})
 
 		chosen := engine.Options{Select: []string{"naming.errors.missing-parameter.v1", "naming.errors.ports.v1"}}
-		run := reports.Assemble(record(t, conformance.Options{Source: fixtures.NewRemote(&target), Options: chosen}))
+		run := decision.Assemble(record(t, conformance.Options{Source: fixtures.NewRemote(&target), Options: chosen}))
 		NewWithT(t).Expect(titlesOf(run)).To(ConsistOf(HavePrefix("Invalid requests get no answer")))
 	})
 }

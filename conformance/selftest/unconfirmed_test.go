@@ -10,6 +10,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/release"
@@ -49,7 +50,7 @@ func TestOnlyUnconfirmedChangesAreExcused(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := gomega.NewWithT(t)
 			selection := engine.Options{Select: []string{test.check}, Defects: test.defects}
-			run := reports.Assemble(recordAs(t, test.version, !test.byLine, selection))
+			run := decision.Assemble(recordAs(t, test.version, !test.byLine, selection))
 			result := run.Checks[slices.IndexFunc(run.Checks, func(c reports.CheckResult) bool { return c.ID == test.check })]
 			g.Expect(result.Verdict).To(gomega.Equal(reports.Fail), result.Reason)
 			if test.warning == "" {

@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/match"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
@@ -48,7 +49,7 @@ func runChanged(t *testing.T, change func(*behaviour.Behaviour), selected ...str
 	change(&b)
 
 	server := embedded.Options{Line: line, Options: []refserver.Option{refserver.WithBehaviour(b)}}
-	return reports.Assemble(recordChecks(t, server, engine.Options{Select: selected, Tiers: usualTiers}))
+	return decision.Assemble(recordChecks(t, server, engine.Options{Select: selected, Tiers: usualTiers}))
 }
 
 // failsSweep runs the rest of a default run. Only the sweep notices the lack of a route whose scenarios expect errors, or fail on Nacos too.
@@ -62,7 +63,7 @@ func failsSweep(t *testing.T, change func(*behaviour.Behaviour)) (fails bool) {
 		defer source.Close()
 
 		log := record(t, conformance.Options{Source: source, Sweep: true, Options: engine.Options{Select: []string{"sweep"}, Tiers: usualTiers}})
-		fails = reports.Assemble(log).Exit == reports.ExitFailed
+		fails = decision.Assemble(log).Exit == reports.ExitFailed
 	})
 	return fails
 }
@@ -181,7 +182,7 @@ func TestACheckOverGRPCNeedsNoHTTP(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		target := behindProxy(t, *startInMemory(t, line).Target(), "/v1/", "/v2/")
 		overGRPC := engine.Options{Tiers: usualTiers, Labels: "transport:grpc || area:push"}
-		run := reports.Assemble(record(t, conformance.Options{Source: fixtures.NewRemote(&target), Options: overGRPC}))
+		run := decision.Assemble(record(t, conformance.Options{Source: fixtures.NewRemote(&target), Options: overGRPC}))
 
 		g := NewWithT(t)
 		g.Expect(run.Exit).To(Equal(reports.ExitFailed))

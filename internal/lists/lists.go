@@ -61,3 +61,11 @@ func FalseFirst(a, b bool) int {
 	}
 	return 1
 }
+
+// Unique returns each value once, in the order of its first occurrence.
+func Unique[T comparable](all []T) (values []T) {
+	for _, group := range GroupBy(all, func(value T) T { return value }) {
+		values = append(values, group[0])
+	}
+	return values
+}

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/operations/compare"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -161,9 +162,11 @@ func (f *File) HasByChance(e Error) bool {
 
 // isExcess reports whether errors with one cause are clearly more than the old build has. One open access is too many.
 func isExcess(errors []Error, onOld int) bool {
-	const factor = 3
-	isNewAccess := onOld == 0 && len(errors) > 0 && errors[0].Kind == OpenAccess
-	return isNewAccess || len(errors) >= factor*(1+onOld)
+	severity := decision.Ordinary
+	if len(errors) > 0 && errors[0].Kind == OpenAccess {
+		severity = decision.OpenAccess
+	}
+	return decision.IsMoreUnderLoad(severity, len(errors), onOld)
 }
 
 // ChecksWith returns the checks that have met the errors behind some results of NewErrors.

@@ -267,6 +267,10 @@ var masks = []*mask{
 		name: "restored-status", releases: allReleases, properties: whole(`overriddenServerStatus`), equivalent: emptyAsNull,
 		reason: "A run sets this switch back to null, and Nacos then stores an empty text.",
 	},
+	{
+		name: "time-of-answer", releases: allReleases, properties: whole(`timestamp`), equivalent: laterAsUnchanged,
+		reason: "Two answers can be made in the same millisecond, so the speed of the server decides whether the second is later.",
+	},
 
 	// Order. Without ORDER BY, a database chooses by its statistics, so an order can last for minutes and still differ between two runs.
 	{

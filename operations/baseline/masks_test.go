@@ -141,6 +141,7 @@ func examplesOfMasks() map[string]example {
 		"object-identities":    part("Service@1a2b3c4d (conn=1)", "Service@2b3c4d (conn=2)"),
 		"hosts":                {old: "10.0.0.1:8848", hidden: "127.0.0.1:80", shown: "127.1.0.1:8848"},
 		"class-loader":         part("loader org.springframework.boot.loader.LaunchedURLClassLoader @1a2b3c4d", "loader 'app'"),
+		"time-of-answer":       {body: `{"timestamp":$}`, old: `"{time, unchanged}"`, hidden: `"{time, later than before}"`, shown: `"{time, earlier than before}"`},
 		"restored-status":      {body: `{"overriddenServerStatus":$}`, old: "null", hidden: `""`, shown: `"UP"`},
 
 		"parameter-conditions-without-digits": {

@@ -167,6 +167,11 @@ func relateTime(m *masker, p property) (any, bool) {
 	return "{" + strings.Join(parts, ", ") + "}", true
 }
 
+// laterAsUnchanged hides whether a time has advanced. It keeps a time that has gone back.
+func laterAsUnchanged(relation string) any {
+	return strings.Replace(relation, ", later than before}", ", unchanged}", 1)
+}
+
 // word chooses by the sign of a number.
 func word(number int64, negative, zero, positive string) string {
 	return []string{negative, zero, positive}[cmp.Compare(number, 0)+1]

@@ -76,9 +76,17 @@ type Attempts struct {
 
 // Frequency says in how many of some attempts something has shown.
 type Frequency struct {
-	Shown int `json:"shown"`
-	Of    int `json:"of"`
+	Shown int `json:"shown" yaml:"shown"`
+	Of    int `json:"of" yaml:"of"`
 }
+
+// Plus adds further attempts.
+func (f Frequency) Plus(more Frequency) Frequency {
+	return Frequency{Shown: f.Shown + more.Shown, Of: f.Of + more.Of}
+}
+
+// Share returns a number from 0 to 1. It is 0 without attempts.
+func (f Frequency) Share() float64 { return float64(f.Shown) / float64(max(1, f.Of)) }
 
 var differenceWords = map[DifferenceKind]string{
 	NewProperty: "new property", NewWording: "new wording", TowardsNacos: "closer to Nacos", FailureGone: "fixed", NewRoute: "new route",

@@ -13,6 +13,9 @@ const (
 	NoImpact
 )
 
+// OpensAccess reports whether the difference fails a run because a forbidden request was let in.
+func (d Difference) OpensAccess() bool { return d.impact() == AccessAllowed }
+
 // impact returns how bad a difference is. The order of the branches matters: a change of access wins over any change of data, and the
 // harmless changes of data come before the general rule for data.
 func (d Difference) impact() Impact {

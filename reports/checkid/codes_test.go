@@ -17,7 +17,7 @@ import (
 // TestReasonCodes collects the strings that the source gives to a field, variable, parameter or result with the name "code".
 func TestReasonCodes(t *testing.T) {
 	s := codeSearch{constants: map[string][]ast.Expr{}, parameters: map[string]int{}}
-	files := parseSources(t, "conformance", "chaos", "upgrade/watch", "clients/internal", "reports", "operations/readback")
+	files := parseSources(t, "conformance", "chaos", "upgrade/watch", "clients/internal", "decision", "reports", "operations/readback")
 	for _, visit := range []func(ast.Node){s.declare, s.collect} {
 		for _, file := range files {
 			s.pkg = file.Name.Name

@@ -45,7 +45,7 @@ SEQUENTIAL := ./bench/audit ./bench/compare ./bench/history ./bench/internal/thr
 	./bench/result ./bench/scenario ./chaos/history ./chaos/invariant ./chaos/scenario ./chaos/internal/timeline ./clients/adapters/results \
 	./cmd/nacos-tck/internal/bench/benchdiff ./conformance/internal/explore/view ./conformance/internal/match ./conformance/requirements ./docs \
 	./conformance/internal/sweep/judge ./operations/testcase ./operations/baseline ./operations/compare ./operations/routes/... \
-	./reports/changes ./conformance/engine/suspect ./internal/lists \
+	./reports/changes ./decision/... ./internal/lists \
 	./doctor/internal/app/... ./doctor/internal/libraries ./doctor/internal/model ./reports/checkid ./internal/javahash \
 	./fixtures/launch/archive ./refserver/mutants ./internal/redact ./internal/release ./internal/spring ./internal/plaintext/suggest \
 	./internal/test/architecture ./upgrade/plan ./upgrade/runbook ./internal/yamlfile ./refserver/behaviour/... \

@@ -31,6 +31,8 @@ type Conformance struct {
 	KnownDefects []Violation `json:"knownDefects,omitempty"`
 	// Symptoms describe all new failures. Logs up to release 0.6.0 lack this field.
 	Symptoms []reports.Symptom `json:"symptoms,omitempty"`
+	// Suspects say how each new failure was decided. Logs up to release 0.9.0 lack this field.
+	Suspects []reports.Suspect `json:"suspects,omitempty"`
 }
 
 // Violation is a conformance check that has failed.
@@ -111,6 +113,8 @@ func examineConformance(r *Record) invariant.Result {
 func (c *Conformance) passes() bool { return c.result().Verdict == reports.Pass }
 
 func (c *Conformance) result() invariant.Result {
+	undecided := c.suspectsWith(reports.DecisionUndecided)
+
 	switch {
 	case c.DangerOfLoad != "":
 		return result(reports.Inconclusive, "unread", "the conformance checks were skipped%s, because the cluster was busy: %s",
@@ -120,10 +124,17 @@ func (c *Conformance) result() invariant.Result {
 	case len(c.Failed) > 0:
 		advice := fmt.Sprintf("For the requests and answers, run nacos-tck conformance on %s with --select %s",
 			cmp.Or(c.Node, "these servers"), c.Failed[0].Check)
-		lines := append(first(describeViolations(c.Failed)), advice)
-		found := result(reports.Fail, "violated", "%s", strings.Join(lines, "\n"))
+		lines := describeViolations(c.Failed)
+		for i, v := range c.Failed {
+			lines[i] += c.decidedAs(v.Check)
+		}
+
+		found := result(reports.Fail, "violated", "%s", strings.Join(append(first(lines), advice), "\n"))
 		found.Symptoms = c.Symptoms
 		return found
+	case len(undecided) > 0:
+		return result(reports.Inconclusive, "unread", "conformance checks have failed too seldom%s to blame the upgrade:\n%s",
+			c.place(), strings.Join(first(undecided), "\n"))
 	case c.Undecided >= c.Passed:
 		return result(reports.Inconclusive, "unread",
 			"%d conformance checks have passed%s, and %d have no result", c.Passed, c.place(), c.Undecided)
@@ -164,7 +175,16 @@ func (c *Conformance) sentence() string {
 	case len(c.Failed) > 0:
 		return fmt.Sprintf("New failures of conformance checks%s: %d.", c.place(), len(c.Failed))
 	case c.Undecided > 0:
-		return fmt.Sprintf("%d conformance checks pass, and %d have no result.", c.Passed, c.Undecided)
+		return fmt.Sprintf("%d conformance checks pass, and %d have no result.%s", c.Passed, c.Undecided, c.flaky())
 	}
-	return fmt.Sprintf("%d conformance checks pass.", c.Passed)
+	return fmt.Sprintf("%d conformance checks pass.%s", c.Passed, c.flaky())
+}
+
+// flaky returns a sentence about the checks that have passed only when repeated, or "".
+func (c *Conformance) flaky() string {
+	lines := c.suspectsWith(reports.DecisionFlaky)
+	if len(lines) == 0 {
+		return ""
+	}
+	return " These have failed at first: " + strings.Join(first(lines), ". ") + "."
 }

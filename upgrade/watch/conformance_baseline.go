@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -44,7 +45,7 @@ func (b baseline) with(checks []reports.CheckResult) baseline {
 // requires reports whether a failure of the check counts against the upgrade.
 func (b baseline) requires(c reports.CheckResult) bool {
 	if known, hasFailed := b.failures[c.ID]; hasFailed {
-		return c.Verdict.IsFailure() && len(reports.Unexcused(c, reports.Expecting(c.ID, known))) > 0
+		return c.Verdict.IsFailure() && len(decision.Unexcused(c, decision.Expecting(c.ID, known))) > 0
 	}
 	if passed, hasRun := b.passed[c.ID]; hasRun || !b.from1x {
 		return passed
@@ -53,6 +54,11 @@ func (b baseline) requires(c reports.CheckResult) bool {
 		return false // the servers may never have been able to reach this machine
 	}
 	return slices.Contains(c.Labels, "tier:core") // clients depend on these
+}
+
+// severityOf returns the severity of the new symptoms of a failure.
+func (b baseline) severityOf(c reports.CheckResult) decision.Severity {
+	return decision.SeverityOf(c.ID, decision.Unexcused(c, decision.Expecting(c.ID, b.failures[c.ID]))...)
 }
 
 // hadPrerequisites reports whether the check is known to have been possible before the upgrade.

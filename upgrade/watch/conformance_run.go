@@ -101,26 +101,27 @@ func (r *runner) compareAtAllNodes(ctx context.Context, before []baseline) (atFi
 }
 
 func (r *runner) compareAt(ctx context.Context, node int, selection engine.Options, before baseline) Conformance {
-	// A server that has just started can be slow, so a check counts only if it fails each time.
-	const mostRuns = 3
-	found := Conformance{HasBaseline: !before.from1x}
 	r.scenario.ShowProgress("running the conformance checks at " + history.NodeName(node))
-	for run := 1; ; run++ {
-		checks, err := r.RunChecks(ctx, node, selection)
-		if err != nil {
-			return couldNotRun(err)
-		}
-		failed := found.add(checks, before)
-		if len(failed) == 0 || run == mostRuns {
-			found.Failed = violationsIn(failed)
-			found.Symptoms = symptomsOfChecks(failed)
-			return found
-		}
-		selection.Select = nil
-		for _, c := range failed {
-			selection.Select = append(selection.Select, c.ID)
-		}
-		r.scenario.ShowProgress(fmt.Sprintf("repeating the conformance checks that have failed (%d)", len(failed)))
-		workload.Sleep(ctx, secondReading)
+	checks, err := r.RunChecks(ctx, node, selection)
+	if err != nil {
+		return couldNotRun(err)
 	}
+
+	found := Conformance{HasBaseline: !before.from1x}
+	suspects := newSuspects(found.add(checks, before), before)
+
+	// A server that has just started can be slow, so the new failures run again.
+	for selection.Select = suspects.Open(); len(selection.Select) > 0 && ctx.Err() == nil; selection.Select = suspects.Open() {
+		r.scenario.ShowProgress(fmt.Sprintf("repeating the conformance checks that have failed (%d)", len(selection.Select)))
+		workload.Sleep(ctx, secondReading)
+
+		checks, err = r.RunChecks(ctx, node, selection)
+		if err != nil {
+			break // the first results stand
+		}
+		suspects.count(checks)
+	}
+
+	found.decide(suspects)
+	return found
 }

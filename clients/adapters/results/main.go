@@ -14,6 +14,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -42,7 +43,7 @@ func run(args []string) error {
 }
 
 func readSDK(folder, expectations string) (sdk, error) {
-	result, err := reports.ReadRun(folder)
+	result, err := reports.ReadRun(folder, decision.Assemble)
 	if err != nil {
 		return sdk{}, err
 	}

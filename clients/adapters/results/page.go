@@ -8,6 +8,7 @@ import (
 	"strings"
 	"text/template"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -36,7 +37,7 @@ type defect struct {
 func newSDK(name string, run *reports.Run, known []reports.Expectation) sdk {
 	s := sdk{Run: run}
 	s.Language, s.Version, _ = strings.Cut(name, "-")
-	reports.Apply(known, run.Checks)
+	decision.Apply(known, run.Checks)
 	for _, check := range run.Checks {
 		if check.Verdict == reports.Pass {
 			s.Passes++

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/clients"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -73,7 +74,7 @@ func TestExpectationsNameExistingChecks(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if unmatched := reports.Apply(known.Reports(), results); len(unmatched) > 0 {
+		if unmatched := decision.Apply(known.Reports(), results); len(unmatched) > 0 {
 			t.Errorf("%s: no check matches %v", file, unmatched)
 		}
 	}

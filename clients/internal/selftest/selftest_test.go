@@ -16,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/refclient"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -94,7 +95,7 @@ func TestInapplicableChecksAreNoSuccess(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if run := reports.Assemble(log); run.Exit != reports.ExitUsage {
+		if run := decision.Assemble(log); run.Exit != reports.ExitUsage {
 			t.Errorf("expected that nothing was tested, found the conclusion %q", run.Conclusion())
 		}
 	})

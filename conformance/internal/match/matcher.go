@@ -11,18 +11,18 @@ import (
 
 // Reason codes. They begin every failure message of this package.
 const (
-	TooEarly    = "too-early"    // the change came before its window
-	TooLate     = "too-late"     // the change came after its window
-	Never       = "never"        // the change did not come at all
-	Gone        = "gone"         // a state ended too early
-	Unexpected  = "unexpected"   // something was found that should not be there
-	Missing     = "missing"      // something was not found
-	WrongStatus = "wrong-status" // unexpected HTTP status
-	WrongCode   = "wrong-code"   // unexpected code in the body
-	WrongBody   = "wrong-body"   // unexpected text or value in the body
-	WrongType   = "wrong-type"   // unexpected payload type
-	NoAnswer    = "no-answer"    // a request was not answered
-	Unobserved  = "unobserved"   // the recording does not reach far enough
+	TooEarly    = "too-early"            // the change came before its window
+	TooLate     = "too-late"             // the change came after its window
+	Never       = "never"                // the change did not come at all
+	Gone        = "gone"                 // a state ended too early
+	Unexpected  = "unexpected"           // something was found that should not be there
+	Missing     = "missing"              // something was not found
+	WrongStatus = "wrong-status"         // unexpected HTTP status
+	WrongCode   = "wrong-code"           // unexpected code in the body
+	WrongBody   = "wrong-body"           // unexpected text or value in the body
+	WrongType   = "wrong-type"           // unexpected payload type
+	NoAnswer    = "no-answer"            // a request was not answered
+	Unobserved  = reports.CodeUnobserved // the recording does not reach far enough
 )
 
 // TimedReasons are the codes that depend on the clock.
@@ -34,10 +34,14 @@ const Grace = time.Second
 // verdict is the outcome of a match: an empty code is success.
 type verdict struct {
 	code, text string
+	// cause is a narrower reason code, or empty.
+	cause string
 	// expected says in words what the answer should have shown, and property which property of it.
 	expected, property string
 	// state is the wrong state that a read has shown.
 	state api.State
+	// isNeverSeen is true if no read of the whole recording has shown an item.
+	isNeverSeen bool
 	// goal is the state that a transition has not reached.
 	goal api.State
 	// message is the name of an event that did not come.
@@ -98,6 +102,9 @@ func (j *matcherBase) FailureMessage(actual any) string {
 	}
 	if failure.beginsLate {
 		h.ReportSymptoms([]reports.Symptom{{Code: failure.code, Cause: TooLate}})
+	}
+	if failure.isNeverSeen {
+		h.ReportSymptoms([]reports.Symptom{{Code: failure.code, Cause: Never}})
 	}
 
 	return failure.code + ": " + failure.text

@@ -27,6 +27,8 @@ type ResponseMatcher struct {
 	// wants is the outcome that the tests require, and status the HTTP status or 0.
 	wants  outcome
 	status int
+	// isGuard is true after Guarding.
+	isGuard bool
 }
 
 // outcome is what a matcher requires of a request.
@@ -102,6 +104,29 @@ func (a *ResponseMatcher) require(test func(Answer) verdict) *ResponseMatcher {
 func (a *ResponseMatcher) wanting(o outcome) *ResponseMatcher {
 	a.wants = o
 	return a
+}
+
+// Guarding says that the requirements so far keep a caller out. If one fails at an answer that is no error, that caller was let in.
+func (a *ResponseMatcher) Guarding() *ResponseMatcher {
+	a.isGuard = true
+	for i, test := range a.tests {
+		a.tests[i] = func(h engine.History, x Answer) verdict {
+			v := test(h, x)
+			if v.code != "" && !x.isError() {
+				v.cause = reports.CauseLetIn
+			}
+			return v
+		}
+	}
+	return a
+}
+
+// Cause returns the narrower reason code of a failure, or "".
+func (a *ResponseMatcher) Cause(actual any) string {
+	if !a.isGuard {
+		return ""
+	}
+	return a.matcherBase.decide(actual.(engine.History)).cause
 }
 
 // WithStatus requires the HTTP status.

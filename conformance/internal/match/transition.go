@@ -203,7 +203,9 @@ func (t *TransitionMatcher) evaluate(h engine.History, who string, from reports.
 	h.AddEvidence(last.event)
 	switch {
 	case !seen:
-		return wrong(Missing, "%s was never seen listed after %q, so it cannot disappear", who, t.since).showing(api.Absent)
+		lost := wrong(Missing, "%s was never seen listed after %q, so it cannot disappear", who, t.since).showing(api.Absent)
+		lost.isNeverSeen = true
+		return lost
 	case tooLate(h, earliest, window):
 		return wrong(Never, "%s was %s after %q, expected that it %s within %s",
 			who, observed(samples, from), t.since, t.to, seconds(until)).expecting(t.to).missing(t.goal).showing(last.state)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
@@ -46,7 +47,7 @@ func (m mutant) runAgainst(t *testing.T, old *baseline.File, accepted []reports.
 	log = engine.EvaluateLog([]engine.Check{check}, log, engine.LatenessPolicy{})
 	s.options.Answers.Verdicts[check.ID] = log.Results[0].Verdict
 	s.options.Answers.Symptoms = map[string][]reports.Symptom{check.ID: log.Results[0].Observed()}
-	return reports.Assemble(log), s.options.Answers
+	return decision.Assemble(log), s.options.Answers
 }
 
 func (m mutant) expectExit(t *testing.T, exit int, old *baseline.File, accepted []reports.Acceptance) {

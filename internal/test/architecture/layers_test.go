@@ -20,7 +20,7 @@ type rule struct {
 
 // tree has the folders of the module from the top to the bottom. The small libraries in internal lie below all of them.
 var tree = []string{
-	"cmd", "upgrade", "chaos", "clients", "doctor", "bench", "conformance", "operations", "fixtures", "refserver", "reports", "wire",
+	"cmd", "upgrade", "chaos", "clients", "doctor", "bench", "conformance", "operations", "fixtures", "refserver", "decision", "reports", "wire",
 }
 
 var (

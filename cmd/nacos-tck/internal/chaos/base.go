@@ -114,7 +114,7 @@ func (f *Flags) baseOf(c *cobra.Command) *chaos.Base {
 		old.Target = f.builds.old
 		old.Out = f.outOfBase(number)
 
-		run, err := old.runAsBase(c, o)
+		run, err := old.runFurther(c, o, "the old build: ")
 		if err != nil {
 			return nil, errors.New(f.builds.given.Hide(err.Error()))
 		}
@@ -123,10 +123,32 @@ func (f *Flags) baseOf(c *cobra.Command) *chaos.Base {
 	return &chaos.Base{Name: name, Run: run, Notify: cli.Notifier(c)}
 }
 
-// runAsBase starts clusters as for the new build. It prints no report, and writes no expectations.
-func (f *Flags) runAsBase(c *cobra.Command, o chaos.Options) (run *reports.Run, _ error) {
+// againOf returns nil unless the run has a control, can start further clusters, and has time for them.
+func (f *Flags) againOf(c *cobra.Command, o chaos.Options) *chaos.Again {
+	hasControl := o.Base != nil || o.Earlier != nil || c.Flags().Changed("expectations")
+	if !hasControl || !f.Target.IsOwned() || o.Budget > 0 {
+		return nil
+	}
+
+	run := func(_ context.Context, number int, o chaos.Options) (*reports.Run, error) {
+		again := *f
+		if f.Out != "" {
+			again.Out = filepath.Join(f.Out, "again", strconv.Itoa(number))
+		}
+
+		run, err := again.runFurther(c, o, "again: ")
+		if err != nil {
+			return nil, errors.New(f.Target.Hide(err.Error()))
+		}
+		return run, nil
+	}
+	return &chaos.Again{Run: run, Notify: cli.Notifier(c)}
+}
+
+// runFurther starts clusters as for the main run. It prints no report, and writes no expectations.
+func (f *Flags) runFurther(c *cobra.Command, o chaos.Options, prefix string) (run *reports.Run, _ error) {
 	command := o.Header.Command
-	notify := func(line string) { cli.Notifier(c)("the old build: " + line) }
+	notify := func(line string) { cli.Notifier(c)(prefix + line) }
 
 	err := f.withCluster(c, o, func(o chaos.Options) (err error) {
 		o.Header.Command = command // it has the flags of both builds already

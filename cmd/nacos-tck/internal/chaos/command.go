@@ -16,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/list"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/harm"
 	"github.com/nacos-tck/nacos-tck/fixtures/launch/docker"
@@ -113,6 +114,7 @@ func (f *Flags) runScenarios(c *cobra.Command, names []string) error {
 		return err
 	}
 	o.Base = f.baseOf(c)
+	o.Again = f.againOf(c, o)
 
 	return f.withCluster(c, o, func(o chaos.Options) error {
 		for _, s := range named {
@@ -130,7 +132,7 @@ func (f *Flags) readBaseline() (*reports.Run, error) {
 		return nil, nil
 	}
 
-	earlier, err := reports.ReadRun(f.baseline)
+	earlier, err := reports.ReadRun(f.baseline, decision.Assemble)
 	if err != nil {
 		return nil, err
 	}

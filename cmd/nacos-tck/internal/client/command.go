@@ -122,10 +122,12 @@ func (f *clientFlags) run(c *cobra.Command) error {
 		return exit.With(reports.ExitUsage, err)
 	}
 	return runAndReport(c, &f.ResultFlags, checks, func(out results) (*reports.Log, error) {
+		var saveErr error
 		o.Header = newHeader(f.command(c))
 		o.Expectations = out.expectations
 		if o.Base != nil { // the old build says what to expect of a check that the file does not know
 			o.Expectations = out.known.Reports()
+			o.Base.Finished = func(old *reports.Log) { saveErr = f.saveBase(old) }
 		}
 		o.Sink = out.sink
 		o.Observer = reports.NewProgress(c.ErrOrStderr(), cli.IsTerminal(c.ErrOrStderr()))
@@ -136,8 +138,21 @@ func (f *clientFlags) run(c *cobra.Command) error {
 		if _, isBase := errors.AsType[clients.BaseError](err); isBase {
 			return nil, exit.With(reports.ExitTarget, fmt.Errorf("--base: %w; give that command to --adapter to see why", err))
 		}
+		if saveErr != nil {
+			cli.Notifier(c)("the reports of the old build were not saved: " + saveErr.Error())
+		}
 		return log, err
 	})
+}
+
+// saveBase writes the reports of the old build below --out.
+func (f *clientFlags) saveBase(old *reports.Log) error {
+	if f.Out == "" {
+		return nil
+	}
+
+	below := cli.ResultFlags{Out: filepath.Join(f.Out, "base")}
+	return below.SaveReports(clients.Assemble(old))
 }
 
 func (f *clientFlags) options(c *cobra.Command) (clients.Options, error) {

@@ -15,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -100,7 +101,7 @@ func (f *conformanceFlags) testBase(c *cobra.Command, o conformance.Options, nee
 			return errTestAgain
 		}
 
-		run = reports.Assemble(log)
+		run = decision.Assemble(log)
 		return errorOfBase(run)
 	})
 	if err != nil {

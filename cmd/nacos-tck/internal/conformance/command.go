@@ -21,6 +21,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/harm"
 	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
@@ -268,7 +269,7 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 		return 0, errTestAgain
 	}
 
-	run := reports.Assemble(log)
+	run := decision.Assemble(log)
 	run.Statements = slices.Concat(f.crashes.control, run.Statements, conformance.NotTested(run))
 	if err := errors.Join(f.save(run, known), f.saveBaseline(o.Keep), cli.PrintRun(c, run)); err != nil {
 		return 0, err

@@ -20,6 +20,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/fixtures/harm"
@@ -181,7 +182,7 @@ func (f *exploreFlags) explore(c *cobra.Command, against fixtures.Source, known 
 	if err != nil {
 		return err
 	}
-	run := reports.Assemble(log)
+	run := decision.Assemble(log)
 	if err := errors.Join(f.Save(run, known), cli.PrintRun(c, run)); err != nil {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/upgrade/watch"
@@ -75,7 +76,7 @@ func judgeConformance(recording *reports.Recording) (*reports.Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	return reports.Assemble(log), nil
+	return decision.Assemble(log), nil
 }
 
 // leaveOutNewer adds the checks of a suite that a plan lacks as not run. The run has not taken their steps, and neither its selection nor

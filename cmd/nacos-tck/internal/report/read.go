@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -18,7 +19,7 @@ func Read(args []string) ([]reports.Named, error) {
 			name = ""
 			path = arg
 		}
-		run, err := reports.ReadRun(path)
+		run, err := reports.ReadRun(path, decision.Assemble)
 		if err != nil {
 			return nil, exit.With(reports.ExitUsage, err)
 		}

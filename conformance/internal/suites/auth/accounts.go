@@ -61,7 +61,7 @@ func accounts() scenario {
 					g.Expect(h).To(refused("user." + change + "-namespace"))
 				}
 			}),
-			expect("administrator-role-reserved.request", userCreated(), match.NotAcknowledge("administrator-role")),
+			expect("administrator-role-reserved.request", userCreated(), match.NotAcknowledge("administrator-role").Guarding()),
 			expect("password-protected.login", userCreated(), loggedIn("other-login")),
 			expect("password-changed.login", match.Acknowledge("change-password"), loggedIn("changed-login"), notLoggedIn("former-login")),
 			expect("revoked.permission", served("new-permission"), refused("without-permission")),
@@ -80,7 +80,7 @@ func userCreated() types.GomegaMatcher {
 
 func verifyProtected(g gomega.Gomega, h engine.History, caller string) {
 	g.Expect(h).To(userCreated())
-	g.Expect(h).To(match.NotAcknowledge(caller + ".create-user")) // servers take the name and password in it for credentials
+	g.Expect(h).To(match.NotAcknowledge(caller + ".create-user").Guarding()) // servers take the name and password in it for credentials
 	for _, step := range []string{"list-users", "create-role", "create-permission"} {
 		g.Expect(h).To(refused(caller + "." + step))
 	}

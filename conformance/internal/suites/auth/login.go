@@ -21,7 +21,7 @@ func loggedIn(step string) *match.ResponseMatcher {
 }
 
 func notLoggedIn(step string) *match.ResponseMatcher {
-	return match.HaveLastResponse(step).Satisfying("no token", func(a match.Answer) bool { return !hasToken(a) })
+	return match.HaveLastResponse(step).Satisfying("no token", func(a match.Answer) bool { return !hasToken(a) }).Guarding()
 }
 
 // loggedInAsClientsExpect matches an answer in which official clients find the token and its lifetime.

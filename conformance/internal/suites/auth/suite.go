@@ -59,7 +59,7 @@ const (
 )
 
 func refused(step string) *match.ResponseMatcher {
-	return match.HaveLastResponse(step).Satisfying("a refusal with 403 or 401", func(a match.Answer) bool { return a.IsRefused() })
+	return match.HaveLastResponse(step).Satisfying("a refusal with 403 or 401", func(a match.Answer) bool { return a.IsRefused() }).Guarding()
 }
 
 func served(step string) *match.ResponseMatcher {

@@ -10,7 +10,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	repetitions "github.com/nacos-tck/nacos-tck/conformance/engine/suspect"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/operations"
 	"github.com/nacos-tck/nacos-tck/operations/baseline"
 	"github.com/nacos-tck/nacos-tck/operations/compare"
@@ -177,7 +177,7 @@ func (r realAnswers) entries(g Gomega) (all []string) {
 		log.Events = append(log.Events, c.Evidence...)
 	}
 
-	run := reports.Assemble(log)
+	run := decision.Assemble(log)
 	var annotations strings.Builder
 	g.Expect(reports.WriteAnnotations(&annotations, run)).To(Succeed())
 	for i, found := range annotationHeading.FindAllStringSubmatch(annotations.String(), -1) {
@@ -191,7 +191,7 @@ var annotationHeading = regexp.MustCompile(`(?m)^::\w+ title=\d+\. ([^(]*) \(`)
 func (r realAnswers) decide() *reports.Confirmation {
 	c := &reports.Confirmation{}
 	for _, s := range r.Suspects {
-		s.Decision = repetitions.Decide(repetitions.Evidence{New: s.New, Old: s.Old, IsOldStored: !r.HasBase, IsLast: true, Suspects: len(r.Suspects)})
+		s.Decision = decision.Decide(decision.Evidence{New: s.New, Control: s.Old, IsLast: true, Findings: len(r.Suspects)})
 		s.Value = "" // today's rules find the value and the new name in the stored answers
 		c.Suspects = append(c.Suspects, s)
 	}

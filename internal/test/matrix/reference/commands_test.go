@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
@@ -81,7 +82,7 @@ func runConformance(ctx context.Context, source fixtures.Source) matrix.Output {
 	if err != nil {
 		return matrix.Output{Err: err}
 	}
-	return matrix.Output{Report: reports.Assemble(log)}
+	return matrix.Output{Report: decision.Assemble(log)}
 }
 
 func (d *deployment) runBench(ctx context.Context, source fixtures.Source) (o matrix.Output) {
@@ -144,7 +145,7 @@ func (d *deployment) explore(ctx context.Context, source fixtures.Source) matrix
 	if err != nil {
 		return matrix.Output{Err: err}
 	}
-	return matrix.Output{Report: reports.Assemble(log)}
+	return matrix.Output{Report: decision.Assemble(log)}
 }
 
 func (d *deployment) runChaos(ctx context.Context, servers cluster.Cluster) (o matrix.Output) {

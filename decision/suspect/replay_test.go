@@ -3,25 +3,27 @@ package suspect
 import (
 	"slices"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 func TestOneReplayConfirmsNothing(t *testing.T) {
-	const changed, gone = reports.DecisionChanged, reports.DecisionNotReproduced
+	const changed, gone = reports.DecisionFailed, reports.DecisionFlaky
 
 	// The last decision of a row follows from the others.
 	for _, row := range [][]reports.Decision{
 		{gone, gone},
-		{changed, Open},
+		{changed, decision.Open},
 		{changed, changed, changed},
-		{changed, gone, Open},
+		{changed, gone, decision.Open},
 		{changed, gone, changed, changed},
 		{changed, gone, gone, gone},
-		{changed, reports.DecisionVaries, reports.DecisionVaries},
-		{reports.DecisionNotRepeated, reports.DecisionNotRepeated},
+		{changed, reports.DecisionKnown, reports.DecisionKnown},
+		{reports.DecisionUndecided, reports.DecisionUndecided},
 	} {
 		last := len(row) - 1
 		NewWithT(t).Expect(decideReplays(row[:last])).To(Equal(row[last]), "%v", row)
@@ -44,11 +46,11 @@ func TestOnlyAPassOnTheSameServerSavesTheReplay(t *testing.T) {
 		again[0].Verdict = verdicts[0]
 		again[1].Verdict = verdicts[1]
 
-		l := NewList(&reports.Baseline{}, true)
+		l := listWith(&reports.Baseline{}, true)
 		l.ToAskAgain(run, func(string) bool { return true })
 		l.CountAskedAgain(again)
 		l.Next(run)
-		l.Count(fresh, fresh)
+		l.Count(fresh, fresh, time.Minute)
 
 		NewWithT(t).Expect(l.NextReplay(onePlace).Cases).To(HaveLen(replayed), "%s", verdicts)
 	}
@@ -61,17 +63,17 @@ func TestWhichDecisionsOfAFreshServerNeedAReplay(t *testing.T) {
 		isAccepted bool
 		isReplayed bool
 	}{
-		"neither build shows it":      {reports.DecisionNotReproduced, 0, false, true},
-		"only the old build shows it": {reports.DecisionVaries, 0, false, true},
-		"both builds show it":         {reports.DecisionVaries, 1, false, false},
-		"a change":                    {reports.DecisionChanged, 8, false, false},
-		"an accepted change":          {reports.DecisionChanged, 8, true, true},
+		"neither build shows it":      {reports.DecisionFlaky, 0, false, true},
+		"only the old build shows it": {reports.DecisionKnown, 0, false, true},
+		"both builds show it":         {reports.DecisionKnown, 1, false, false},
+		"a change":                    {reports.DecisionFailed, 8, false, false},
+		"an accepted change":          {reports.DecisionFailed, 8, true, true},
 	} {
 		s := suspect{Suspect: reports.Suspect{Decision: row.decision, New: in(row.shown, 8)}, hasAcceptedValue: row.isAccepted}
-		NewWithT(t).Expect(s.needsReplay()).To(Equal(row.isReplayed), name)
+		NewWithT(t).Expect(listWith(&reports.Baseline{}, true).needsReplay(&s)).To(Equal(row.isReplayed), name)
 
 		s.hasEnded = true
-		NewWithT(t).Expect(s.needsReplay()).To(BeFalse(), name)
+		NewWithT(t).Expect(listWith(&reports.Baseline{}, true).needsReplay(&s)).To(BeFalse(), name)
 	}
 }
 
@@ -91,16 +93,16 @@ func TestAnAcceptedValueOfAFreshServerHidesNoDamage(t *testing.T) {
 		value                string
 		needsEarlierRequests bool
 	}{
-		"damage":                {replays{damaged, damaged}, reports.DecisionChanged, "400", true},
-		"damage in two replays": {replays{damaged, accepted, damaged}, reports.DecisionChanged, "400", true},
-		"damage once":           {replays{damaged, accepted, accepted}, reports.DecisionNotReproduced, "404", true},
-		"another wrong status":  {replays{otherStatus, otherStatus}, reports.DecisionChanged, "", true},
-		"no damage":             {replays{accepted}, reports.DecisionChanged, "404", false},
+		"damage":                {replays{damaged, damaged}, reports.DecisionFailed, "400", true},
+		"damage in two replays": {replays{damaged, accepted, damaged}, reports.DecisionFailed, "400", true},
+		"damage once":           {replays{damaged, accepted, accepted}, reports.DecisionFlaky, "404", true},
+		"another wrong status":  {replays{otherStatus, otherStatus}, reports.DecisionFailed, "", true},
+		"no damage":             {replays{accepted}, reports.DecisionFailed, "404", false},
 	} {
 		g := NewWithT(t)
-		l := NewList(&reports.Baseline{}, true)
+		l := listWith(&reports.Baseline{}, true)
 		l.current = []*suspect{ofDifference(damaged)}
-		l.Count([]reports.CheckResult{repetition(accepted)}, []reports.CheckResult{repetition()})
+		l.Count([]reports.CheckResult{repetition(accepted)}, []reports.CheckResult{repetition()}, time.Minute)
 
 		for _, d := range row.shown {
 			g.Expect(l.NextReplay(onePlace).Cases).NotTo(BeEmpty(), name)
@@ -131,17 +133,17 @@ func TestTheFreshOldBuildCanClearASuspectButNotConfirmIt(t *testing.T) {
 		replays  replays
 		decision reports.Decision
 	}{
-		"one attempt":                  {replays{{in(1, 1), in(0, 1)}}, reports.DecisionVaries},
-		"neither build":                {replays{{never, never}}, reports.DecisionVaries},
-		"both builds":                  {replays{{always, in(13, 16)}}, reports.DecisionVaries},
-		"only the new build":           {replays{{always, never}, {always, never}}, reports.DecisionChanged},
-		"the second replay misses it":  {replays{{always, never}, {never, never}, {always, never}}, reports.DecisionChanged},
-		"the old build does not start": {replays{{always, in(0, 0)}}, reports.DecisionNotRepeated},
+		"one attempt":                  {replays{{in(1, 1), in(0, 1)}}, reports.DecisionKnown},
+		"neither build":                {replays{{never, never}}, reports.DecisionKnown},
+		"both builds":                  {replays{{always, in(13, 16)}}, reports.DecisionKnown},
+		"only the new build":           {replays{{always, never}, {always, never}}, reports.DecisionFailed},
+		"the second replay misses it":  {replays{{always, never}, {never, never}, {always, never}}, reports.DecisionFailed},
+		"the old build does not start": {replays{{always, in(0, 0)}}, reports.DecisionUndecided},
 	} {
 		g := NewWithT(t)
-		l := NewList(&reports.Baseline{}, true)
+		l := listWith(&reports.Baseline{}, true)
 		l.Next(runOf(failure))
-		l.Count(resultsOf(in(0, 8)), resultsOf(in(1, 8)))
+		l.Count(resultsOf(in(0, 16)), resultsOf(in(2, 16)), time.Minute)
 
 		for _, replay := range row.replays {
 			g.Expect(l.NextReplay(onePlace).Cases).To(HaveLen(1), name)
@@ -157,7 +159,7 @@ func TestACaseWithTwoValuesOfOneCauseIsCountedOnce(t *testing.T) {
 	check.Code = reports.Changed
 	check.Expectation.Status = reports.Unexpected
 
-	l := NewList(&reports.Baseline{}, true)
+	l := listWith(&reports.Baseline{}, true)
 	NewWithT(t).Expect(l.Next(runOf(check)).Cases).To(Equal(map[string][]string{"a": {"1"}}))
 }
 
@@ -180,14 +182,14 @@ func TestAReplayHasEnoughAttemptsToTellTheBuildsApart(t *testing.T) {
 
 	// The keys are the failures in eight attempts, on the new build and on the old build.
 	for failures, decision := range map[[2]int]reports.Decision{
-		{5, 0}: reports.DecisionChanged,
-		{7, 2}: reports.DecisionChanged,
-		{5, 4}: reports.DecisionVaries,
-		{1, 0}: reports.DecisionNotReproduced,
+		{5, 0}: reports.DecisionFailed,
+		{7, 2}: reports.DecisionFailed,
+		{5, 4}: reports.DecisionKnown,
+		{1, 0}: reports.DecisionFlaky,
 	} {
-		l := NewList(&reports.Baseline{}, true)
+		l := listWith(&reports.Baseline{}, true)
 		l.Next(&reports.Run{Baseline: &reports.BaselineRun{}, Checks: []reports.CheckResult{failure}})
-		l.Count(failing(0, 8), failing(0, 8))
+		l.Count(failing(0, 16), failing(0, 16), time.Minute)
 
 		for range mostReplays {
 			round := l.NextReplay(onePlace)
@@ -198,7 +200,7 @@ func TestAReplayHasEnoughAttemptsToTellTheBuildsApart(t *testing.T) {
 }
 
 func TestASampleHasAScenarioThatRunsAloneOnlyForLackOfOthers(t *testing.T) {
-	l := NewList(&reports.Baseline{}, true)
+	l := listWith(&reports.Baseline{}, true)
 	l.RunsAlone = func(check string) bool { return check == "alone" }
 	of := func(check string) *suspect { return &suspect{Suspect: reports.Suspect{Check: check}} }
 
@@ -206,7 +208,7 @@ func TestASampleHasAScenarioThatRunsAloneOnlyForLackOfOthers(t *testing.T) {
 	entry := []*suspect{of("alone"), of("shared")}
 	g.Expect(l.toRepeat(entry)).To(Equal(entry[1:]))
 
-	entry[1].Decision = reports.DecisionNotReproduced
+	entry[1].Decision = reports.DecisionFlaky
 	g.Expect(l.toRepeat(entry)).To(Equal(entry[:1]), "only all suspects clear an entry")
 	g.Expect(l.toRepeat([]*suspect{of("alone")})).To(HaveLen(1))
 }

@@ -6,6 +6,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -101,7 +102,7 @@ func TestTheOldBuildCountsOnlyWithAValueOfTheNewBuild(t *testing.T) {
 func TestAResultThatProvesNothingIsNoAttempt(t *testing.T) {
 	changed := ofDifference(answer("1", "conflict", "409", in(2, 2)))
 	oldData := ofDifference(reports.Difference{Case: "1", Cause: "weight", Answer: &reports.AnswerChange{}})
-	lost := ofFailure(failureOf("a", "lost"), &reports.Baseline{})
+	lost := ofFailure(failureOf("a", "lost"), nil, &reports.Baseline{})
 
 	excused := func(excuse reports.Excuse) reports.CheckResult {
 		c := failureOf("a", "lost")
@@ -132,24 +133,25 @@ func TestAFailureCountsInEachWayThatTheNewBuildShows(t *testing.T) {
 	late := []reports.CheckResult{failureOf("a", "late")}
 	refused := []reports.CheckResult{failureOf("a", "refused")}
 
-	s := ofFailure(failureOf("a", "lost"), &reports.Baseline{})
+	s := ofFailure(failureOf("a", "lost"), nil, &reports.Baseline{})
 	s.count(late, append(late, refused...))
 
 	g.Expect(s.New).To(Equal(in(1, 1)))
 	g.Expect(s.Old).To(Equal(in(1, 2)))
 }
 
-func TestOnlyAForbiddenRequestOfACallerIsOpenAccess(t *testing.T) {
+func TestAForbiddenRequestThatSucceedsIsOpenAccess(t *testing.T) {
 	for _, row := range []struct {
 		isOfCaller   bool
 		before       reports.AnswerClass
 		isOpenAccess bool
-	}{{true, reports.AnswerForbidden, true}, {true, reports.AnswerSuccess, false}, {false, reports.AnswerForbidden, false}} {
+	}{{true, reports.AnswerForbidden, true}, {true, reports.AnswerSuccess, false}, {false, reports.AnswerForbidden, true}} {
 		d := answer("1", "status", "200", in(2, 2))
 		d.Answer.IsOfCaller = row.isOfCaller
 		d.Answer.Before.Class = row.before
+		d.Answer.After.Class = reports.AnswerSuccess
 
-		NewWithT(t).Expect(ofDifference(d).isOpenAccess).To(Equal(row.isOpenAccess), "%+v", row)
+		NewWithT(t).Expect(ofDifference(d).severity == decision.OpenAccess).To(Equal(row.isOpenAccess), "%+v", row)
 	}
 }
 
@@ -158,5 +160,5 @@ func TestOnlyALostWriteHasEndedInTheMainRun(t *testing.T) {
 
 	g.Expect(failedIn("").hasEnded).To(BeTrue())
 	g.Expect(failedIn("a race").hasEnded).To(BeFalse())
-	g.Expect(ofFailure(failureOf("a", "late"), &reports.Baseline{}).hasEnded).To(BeFalse())
+	g.Expect(ofFailure(failureOf("a", "late"), nil, &reports.Baseline{}).hasEnded).To(BeFalse())
 }

@@ -1,8 +1,13 @@
+// Package suspect chooses which findings a run repeats, and counts what the repetitions show. Package decision reads those counts.
+// A suspect is a finding that is being repeated. Nothing here sends a request: a product records each Round, and hands in its results.
 package suspect
 
 import (
+	"cmp"
 	"slices"
+	"time"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -10,39 +15,48 @@ import (
 // sampleSize is how many suspects of an entry are repeated first. If one of them is confirmed, the others need no repetition.
 const sampleSize = 4
 
-// hasHadLastRound reports whether a suspect gets no further round.
-//
-// Most suspects get at most two rounds. Some scenarios run only once in each round, so their failure then has only two repetitions. A
-// failure that comes by chance shows twice in a row too often to blame the build. So a failure that has shown in both of two
-// repetitions gets a third round.
-func (s *suspect) hasHadLastRound() bool {
-	needsThird := s.kind == newFailure && s.New == reports.Frequency{Shown: 2, Of: 2}
-	return s.rounds == len(rounds) || (s.rounds == len(rounds)-1 && !needsThird)
-}
+// mostChecks is how many checks a round repeats in a run without a baseline.
+const mostChecks = 32
 
 // key identifies a suspect.
 type key struct{ check, testCase, cause string }
 
 // List has the suspects of a run.
 type List struct {
-	// LossCodes are the reason codes of the failures that are cleared only if the old build shows them too.
-	LossCodes []string
 	// RunsAlone reports whether the repetitions of a check must not run beside other checks. It may be nil.
 	RunsAlone func(check string) bool
 
-	baseline *reports.Baseline
-	hasBase  bool
-	byKey    map[key]*suspect
+	// baseline is empty if the control is an expectations file.
+	baseline             *reports.Baseline
+	hasBaseline, hasBase bool
+	rules                []reports.Expectation
+
+	byKey map[key]*suspect
 	// repeated has the suspects that were part of any round, and current the suspects of the last round.
 	repeated, current []*suspect
+	// unrepeated has the suspects that the main run alone has decided.
+	unrepeated []*suspect
+	clock      clock
 }
 
-// NewList returns an empty list. hasBase is true if the old build can be run.
-func NewList(baseline *reports.Baseline, hasBase bool) *List {
-	return &List{baseline: baseline, hasBase: hasBase, byKey: map[key]*suspect{}}
+// NewList returns an empty list for the main run in a log. hasBase is true if the old build can be run.
+func NewList(log *reports.Log, hasBase bool) *List {
+	return &List{
+		baseline: cmp.Or(log.Header.Baseline, &reports.Baseline{}), hasBaseline: log.Header.Baseline != nil, hasBase: hasBase,
+		rules: log.Expectations, byKey: map[key]*suspect{},
+	}
 }
 
-// Next returns the next round for a run that includes the decisions so far. The round has no cases if nothing is left to decide.
+func isEmpty(b *reports.Baseline) bool { return len(b.Verdicts) == 0 && len(b.Symptoms) == 0 }
+
+// Pending returns the run in which each known race is still a new failure, unless the log has a decision about it.
+func Pending(log *reports.Log) *reports.Run {
+	strict := *log
+	strict.Expectations = decision.WithoutRaces(log.Expectations)
+	return decision.Assemble(&strict)
+}
+
+// Next returns the next round for the result of Pending. The round has no cases if nothing is left to decide.
 func (l *List) Next(run *reports.Run) Round {
 	var waiting []*suspect
 	for _, entry := range l.entriesOf(run) {
@@ -52,17 +66,19 @@ func (l *List) Next(run *reports.Run) Round {
 			}
 		}
 	}
+	if !l.hasBaseline {
+		waiting = l.withinLimit(waiting)
+	}
+
+	l.current = nil
+	if len(waiting) == 0 {
+		return Round{}
+	}
 
 	// All suspects get their first round before any gets its second, so that each has the same number of repetitions.
-	l.current = nil
-	for number, round := range rounds {
-		l.current = forOneRun(lists.Filter(waiting, func(s *suspect) bool { return s.rounds == number }))
-		if len(l.current) > 0 {
-			round.Cases = casesOf(l.current)
-			return round
-		}
-	}
-	return Round{}
+	earlier := slices.MinFunc(waiting, func(a, b *suspect) int { return cmp.Compare(a.rounds, b.rounds) }).rounds
+	l.current = forOneRun(lists.Filter(waiting, func(s *suspect) bool { return s.rounds == earlier }))
+	return roundFor(casesOf(l.current), earlier)
 }
 
 // forOneRun returns the suspects that can be repeated in the same run.
@@ -91,6 +107,10 @@ func casesOf(suspects []*suspect) map[string][]string {
 
 // entriesOf returns the suspects of each entry that fails the run.
 func (l *List) entriesOf(run *reports.Run) (entries [][]*suspect) {
+	if !l.hasBaseline {
+		return l.entriesAgainstFile(run)
+	}
+
 	for _, e := range run.FailingEntries() {
 		var members []*suspect
 		for _, d := range e.Differences {
@@ -99,7 +119,7 @@ func (l *List) entriesOf(run *reports.Run) (entries [][]*suspect) {
 			}
 		}
 		for _, c := range e.Checks {
-			members = append(members, l.add(ofFailure(c, l.baseline)))
+			members = append(members, l.add(ofFailure(c, l.rules, l.baseline)))
 		}
 		entries = append(entries, members)
 	}
@@ -108,7 +128,7 @@ func (l *List) entriesOf(run *reports.Run) (entries [][]*suspect) {
 	// that check is a suspect too.
 	for _, c := range run.Checks {
 		if l.isFailureWithoutBaseline(c) {
-			entries = append(entries, []*suspect{l.add(ofFailure(c, l.baseline))})
+			entries = append(entries, []*suspect{l.add(ofFailure(c, l.rules, l.baseline))})
 		}
 	}
 	return entries
@@ -133,7 +153,7 @@ func (l *List) add(s *suspect) *suspect {
 // An entry can have thousands of suspects, and one confirmed suspect is enough to fail the run. So the first round repeats only a
 // sample. If that sample confirms nothing, all the suspects are repeated, because any of them can be the real change.
 func (l *List) toRepeat(entry []*suspect) (chosen []*suspect) {
-	if slices.ContainsFunc(entry, func(s *suspect) bool { return s.Decision == reports.DecisionChanged }) {
+	if slices.ContainsFunc(entry, func(s *suspect) bool { return s.Decision == reports.DecisionFailed || s.failsAtOnce() }) {
 		return nil
 	}
 
@@ -148,7 +168,7 @@ func (l *List) toRepeat(entry []*suspect) (chosen []*suspect) {
 	for _, s := range entry {
 		s.isSampled = true
 	}
-	return lists.Filter(chosen, func(s *suspect) bool { return s.Decision == Open })
+	return lists.Filter(chosen, func(s *suspect) bool { return s.Decision == decision.Open })
 }
 
 // quickest returns the sample for the first round. The suspects are already ordered by how easy they are to repeat. A check that runs
@@ -161,69 +181,73 @@ func (l *List) quickest(suspects []*suspect) []*suspect {
 	return suspects[:min(sampleSize, len(suspects))]
 }
 
-// Count decides about the suspects of the last round. It gets the results of their checks on each build, once for each recording.
-func (l *List) Count(onNew, onOld []reports.CheckResult) {
+// Count decides about the suspects of the last round. It gets the results of their checks on each build, once for each recording,
+// and the time that the round has taken.
+func (l *List) Count(onNew, onOld []reports.CheckResult, took time.Duration) {
+	l.clock.add(took)
+
 	for _, s := range l.current {
 		if s.rounds == 0 {
 			l.repeated = append(l.repeated, s)
 		}
 		s.rounds++
 
+		before := s.New.Of
 		s.count(onNew, onOld)
+		s.lastAttempts = s.New.Of - before
 		if !l.hasBase {
 			s.Old = l.stored(s)
 		}
 	}
 
 	for _, s := range l.current {
-		s.Decision = Decide(l.evidenceOf(s))
+		s.Decision = decision.Decide(l.evidenceOf(s))
+		if len(onNew) == 0 {
+			l.decideWithoutServer(s)
+		}
 	}
+}
+
+// decideWithoutServer is for a round that the tested build has not survived, or for which it did not start. The earlier rounds
+// clear nothing then. Against a file, the first result of a new failure stands.
+func (l *List) decideWithoutServer(s *suspect) {
+	switch {
+	case s.Decision.Fails():
+	case l.hasBaseline || s.isKnownRace || s.kind == goneFailure:
+		s.Decision = reports.DecisionUndecided
+	default:
+		s.Decision = reports.DecisionFailed
+		s.New = s.New.Plus(reports.Frequency{Shown: 1, Of: 1})
+	}
+}
+
+// hasFailure reports whether the run fails, whatever further rounds show.
+func (l *List) hasFailure() bool {
+	isFailed := func(s *suspect) bool { return s.Decision.Fails() && s.kind != goneFailure && !s.hasAcceptedValue }
+	return len(l.unrepeated) > 0 || slices.ContainsFunc(l.repeated, isFailed)
 }
 
 // HasUncleared reports whether a suspect fails the run only because the old build has not shown it.
 func (l *List) HasUncleared() bool { return slices.ContainsFunc(l.repeated, (*suspect).isUncleared) }
 
-func (s *suspect) isUncleared() bool { return s.Decision == reports.DecisionNotCleared }
+func (s *suspect) isUncleared() bool { return s.Decision == reports.DecisionSevere }
 
 // CountOnOld decides about those suspects again, with further results of the old build.
 func (l *List) CountOnOld(results []reports.CheckResult) {
 	for _, s := range lists.Filter(l.repeated, (*suspect).isUncleared) {
 		s.count(nil, results)
-		s.Decision = Decide(l.evidenceOf(s))
-	}
-}
 
-func (l *List) evidenceOf(s *suspect) Evidence {
-	e := Evidence{
-		New: s.New, Old: s.Old, IsOldStored: !l.hasBase, MayVary: s.attempts.MayVary || s.kind == failedRaces, IsRandom: s.attempts.IsRandom,
-		IsOpenAccess: s.isOpenAccess, HasUnmatchedLoss: s.hasUnmatched(l.LossCodes), IsLast: s.hasHadLastRound(), Suspects: len(l.repeated),
+		evidence := l.evidenceOf(s)
+		evidence.IsLast = true
+		s.Decision = decision.Decide(evidence)
 	}
-
-	for _, other := range l.repeated {
-		if other.kind == changedAnswer && other.Check == s.Check && other.Cause == s.Cause {
-			e.AllNew = sum(e.AllNew, other.New)
-			e.AllOld = sum(e.AllOld, other.Old)
-		}
-	}
-	return e
-}
-
-// stored returns the attempts of the baseline, which stand in for an old build that cannot be run. A baseline has two attempts at a
-// case, and one result of a check unless that check was inconclusive. None of them shows the suspect.
-func (l *List) stored(s *suspect) reports.Frequency {
-	switch {
-	case s.kind == changedAnswer:
-		return reports.Frequency{Of: 2}
-	case s.Case == "" && l.baseline.Verdicts[s.Check] == reports.Inconclusive:
-		return reports.Frequency{}
-	}
-	return reports.Frequency{Of: 1}
 }
 
 // Decided returns the suspects that have a decision.
 func (l *List) Decided() (all []reports.Suspect) {
-	for _, s := range l.repeated {
-		if s.Decision != Open {
+	for _, s := range slices.Concat(l.unrepeated, l.repeated) {
+		if s.Decision != decision.Open {
+			s.Control = l.nameOfControl(s)
 			all = append(all, s.Suspect)
 		}
 	}

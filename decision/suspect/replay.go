@@ -3,6 +3,7 @@ package suspect
 import (
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -36,32 +37,38 @@ func (l *List) CountAskedAgain(results []reports.CheckResult) {
 
 // NextReplay returns the suspects for one replay, or a round without cases. Checks with the same place can share a replay.
 func (l *List) NextReplay(placeOf func(check string) string) Round {
-	waiting := lists.Filter(l.repeated, (*suspect).needsReplay)
+	waiting := lists.Filter(l.repeated, l.needsReplay)
 	l.current = forOneRun(lists.Filter(waiting, func(s *suspect) bool { return placeOf(s.Check) == placeOf(waiting[0].Check) }))
 
 	// A single replay can clear a suspect. So it has the size of the second round: the first round has too few attempts to tell a
 	// frequent fault from chance.
-	round := rounds[1]
-	round.Cases = casesOf(l.current)
-	return round
+	return roundFor(casesOf(l.current), 1)
 }
 
-func (s *suspect) needsReplay() bool {
-	if len(s.replays) > 0 {
-		return s.Decision == Open
+func (l *List) needsReplay(s *suspect) bool {
+	switch {
+	case len(s.replays) > 0:
+		return s.Decision == decision.Open
+	case l.hasBaseline:
+		return !s.hasEnded && s.isAbsentOnFreshServer()
 	}
-	return !s.hasEnded && s.isAbsentOnFreshServer()
+
+	// Against a file, a replay takes as long as the whole run. It is needless if the suspect is known to come by chance, or is only late.
+	isExplained := s.hasEnded || s.New.Shown > 0 || s.Old.Shown > 0 || !slices.ContainsFunc(s.findings, isNotMistimed)
+	return s.isAbsentOnFreshServer() && !isExplained && !l.hasFailure()
 }
+
+func isNotMistimed(s reports.Symptom) bool { return !decision.IsMistimed(s) }
 
 // isAbsentOnFreshServer reports whether the repetitions would let the run pass without having shown what the main run has found.
 func (s *suspect) isAbsentOnFreshServer() bool {
 	switch s.Decision {
-	case reports.DecisionVaries:
+	case reports.DecisionKnown, reports.DecisionRare:
 		return s.New.Shown == 0
-	case reports.DecisionChanged: // the main run has had another value, or there would be no suspect
+	case reports.DecisionFailed: // the main run has had another value, or there would be no suspect
 		return s.hasAcceptedValue
 	}
-	return s.Decision == reports.DecisionNotReproduced
+	return s.Decision == reports.DecisionFlaky
 }
 
 // CountReplay is Count for a replay. The counts are then those of the last replay.
@@ -88,34 +95,32 @@ func (l *List) CountReplay(onNew, onOld []reports.CheckResult) {
 // the suspect is not new. They never prove a change: that server has not had the earlier requests, so it may show the suspect less often.
 func (l *List) weighReplay(s *suspect, onFreshOld reports.Frequency) reports.Decision {
 	evidence := l.evidenceOf(s)
-	decision, _ := weigh(evidence)
-	if onFreshOld.Shown == 0 || decision == reports.DecisionVaries {
-		return decision
+	alone := decision.DecideReplay(evidence)
+	if onFreshOld.Shown == 0 || alone == reports.DecisionKnown {
+		return alone
 	}
 
-	evidence.Old = sum(evidence.Old, onFreshOld)
-	evidence.AllOld = sum(evidence.AllOld, onFreshOld)
-	withFreshOld, _ := weigh(evidence)
-	if withFreshOld != reports.DecisionVaries {
-		return decision
+	evidence.Control = evidence.Control.Plus(onFreshOld)
+	if decision.DecideReplay(evidence) != reports.DecisionKnown {
+		return alone
 	}
 
-	s.Old = evidence.Old
-	return withFreshOld
+	s.Old = evidence.Control
+	return reports.DecisionKnown
 }
 
-func (s *suspect) addReplay(decision reports.Decision) {
-	isIntended := decision == reports.DecisionChanged && s.hasAcceptedValue
+func (s *suspect) addReplay(outcome reports.Decision) {
+	isIntended := outcome == reports.DecisionFailed && s.hasAcceptedValue
 	if isIntended && len(s.replays) == 0 { // it stays an accepted change, which needs no earlier requests
-		s.replays = []reports.Decision{decision}
-		s.Decision = decision
+		s.replays = []reports.Decision{outcome}
+		s.Decision = outcome
 		return
 	}
 	if isIntended { // an earlier replay has shown another value, and this replay has not
-		decision = reports.DecisionNotReproduced
+		outcome = reports.DecisionFlaky
 	}
 
-	s.replays = append(s.replays, decision)
+	s.replays = append(s.replays, outcome)
 	s.Replays = len(s.replays)
 	s.Decision = decideReplays(s.replays)
 }
@@ -136,15 +141,15 @@ func (s *suspect) forgetCounts() {
 // decideReplays returns what the replays so far prove together, or Open.
 func decideReplays(replays []reports.Decision) reports.Decision {
 	last := replays[len(replays)-1]
-	changed := len(lists.Filter(replays, func(d reports.Decision) bool { return d == reports.DecisionChanged }))
+	changed := len(lists.Filter(replays, func(d reports.Decision) bool { return d == reports.DecisionFailed }))
 
 	switch {
-	case last == reports.DecisionVaries || last == reports.DecisionNotRepeated:
+	case last != reports.DecisionFailed && last != reports.DecisionFlaky:
 		return last
 	case changed == replaysToConfirm:
-		return reports.DecisionChanged
+		return reports.DecisionFailed
 	case changed == 0 || len(replays) == mostReplays:
-		return reports.DecisionNotReproduced
+		return reports.DecisionFlaky
 	}
-	return Open
+	return decision.Open
 }

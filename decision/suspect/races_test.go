@@ -5,6 +5,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -15,7 +16,7 @@ func failedIn(cases ...string) *suspect {
 	for _, name := range cases {
 		c.Symptoms = append(c.Symptoms, reports.Symptom{Code: "wrong-content", Case: name})
 	}
-	return ofFailure(c, &reports.Baseline{Symptoms: map[string][]reports.Symptom{"check": {{Code: "wrong-content", Case: "known"}}}})
+	return ofFailure(c, nil, &reports.Baseline{Symptoms: map[string][]reports.Symptom{"check": {{Code: "wrong-content", Case: "known"}}}})
 }
 
 func TestOnlyTheNewlyFailedRacesAreRepeated(t *testing.T) {
@@ -30,13 +31,13 @@ func TestEachRaceIsComparedByItself(t *testing.T) {
 	}
 
 	for expected, onNew := range map[reports.Decision]raceCounts{
-		reports.DecisionChanged:     {"a": in(20, 24), "b": in(12, 24)},
-		reports.DecisionVaries:      {"a": in(23, 24), "b": in(0, 24)},
-		reports.DecisionNotRepeated: {"a": in(20, 24)},
+		reports.DecisionFailed:    {"a": in(20, 24), "b": in(12, 24)},
+		reports.DecisionKnown:     {"a": in(21, 24), "b": in(0, 24)},
+		reports.DecisionUndecided: {"a": in(20, 24)},
 	} {
 		s := failedIn("a", "b")
 		s.rounds = 2
 		s.count(results(onNew), results(raceCounts{"a": in(20, 24), "b": in(0, 24)}))
-		NewWithT(t).Expect(Decide(NewList(nil, true).evidenceOf(s))).To(Equal(expected))
+		NewWithT(t).Expect(decision.Decide(listWith(&reports.Baseline{}, true).evidenceOf(s))).To(Equal(expected))
 	}
 }

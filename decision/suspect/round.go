@@ -3,6 +3,7 @@ package suspect
 import (
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -14,10 +15,29 @@ type Round struct {
 	Times, SequentialTimes int
 	// IsReplay is true if each check runs once as in the main run. Only the named cases are repeated, after the others.
 	IsReplay bool
+	// NeedsRestart asks for new servers. A server can get into a state by chance, and then all its attempts agree.
+	NeedsRestart bool
 }
 
-// rounds has the sizes of the rounds that a suspect can get.
-var rounds = []Round{{Times: 8, SequentialTimes: 3}, {Times: 16, SequentialTimes: 6}, {Times: 1, SequentialTimes: 1}}
+// roundFor returns a round for some cases, after they have had a number of earlier rounds.
+func roundFor(cases map[string][]string, earlier int) Round {
+	const mostCopies, firstSequential, laterSequential = 512, 3, 6
+
+	round := Round{Cases: cases, Times: decision.Attempts[min(earlier, len(decision.Attempts)-1)], SequentialTimes: laterSequential}
+	round.NeedsRestart = earlier >= fewestRounds && earlier < len(decision.Attempts)
+	if earlier == 0 {
+		round.SequentialTimes = firstSequential
+	}
+
+	wholeChecks := 0
+	for _, ids := range cases {
+		if len(ids) == 0 {
+			wholeChecks++
+		}
+	}
+	round.Times = min(round.Times, max(decision.Attempts[0], mostCopies/max(1, wholeChecks)))
+	return round
+}
 
 // WholeChecks returns a round that runs some checks as the main run does.
 func WholeChecks(ids []string) Round {
@@ -28,9 +48,10 @@ func WholeChecks(ids []string) Round {
 	return round
 }
 
-// Judge applies the baseline and the expectations of the main run to the results of each recording of the round.
+// Judge applies the baseline and the expectations of the main run to the results of each recording of the round. A known race is a
+// new failure here, so that it can be counted.
 func (r Round) Judge(main *reports.Log, recordings [][]reports.Result) (all []reports.CheckResult) {
-	log := reports.Log{Header: main.Header, Expectations: main.Expectations, End: &reports.End{}}
+	log := reports.Log{Header: main.Header, Expectations: decision.WithoutRaces(main.Expectations), End: &reports.End{}}
 	for _, planned := range main.Plan.Checks {
 		if _, isRepeated := r.Cases[planned.ID]; isRepeated {
 			log.Plan.Checks = append(log.Plan.Checks, planned)
@@ -44,7 +65,7 @@ func (r Round) Judge(main *reports.Log, recordings [][]reports.Result) (all []re
 				log.Results[i].Baseline = nil // a changed answer would replace the failure that is the suspect
 			}
 		}
-		all = append(all, reports.Assemble(&log).Checks...)
+		all = append(all, decision.Assemble(&log).Checks...)
 	}
 	return all
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -18,11 +19,11 @@ type race struct {
 // In a run with a baseline, most cases are compared with that baseline. Only races and the cases for the wording are still compared
 // with the recording of Nacos, so only they can fail the check in this way. Both kinds are repeated as races.
 func racesIn(c reports.CheckResult, baseline *reports.Baseline) (all []*race) {
-	if c.Code != reports.CaseDiffers {
+	if c.Code != reports.CaseDiffers || isEmpty(baseline) {
 		return nil
 	}
 
-	for _, symptom := range reports.Unexcused(c, reports.Expecting(c.ID, baseline.Symptoms[c.ID])) {
+	for _, symptom := range decision.Unexcused(c, decision.Expecting(c.ID, baseline.Symptoms[c.ID])) {
 		if symptom.Case == "" { // a lost write
 			return nil
 		}
@@ -35,8 +36,8 @@ func racesIn(c reports.CheckResult, baseline *reports.Baseline) (all []*race) {
 // With a sum, a race that both builds fail could hide a race that only the new build fails.
 func (s *suspect) countRaces(onNew, onOld []reports.CheckResult) {
 	for _, r := range s.races {
-		r.onNew = sum(r.onNew, r.frequencyIn(onNew, s.Check))
-		r.onOld = sum(r.onOld, r.frequencyIn(onOld, s.Check))
+		r.onNew = r.onNew.Plus(r.frequencyIn(onNew, s.Check))
+		r.onOld = r.onOld.Plus(r.frequencyIn(onOld, s.Check))
 	}
 
 	clearest := slices.MaxFunc(s.races, func(a, b *race) int { return cmp.Compare(a.excess(), b.excess()) })
@@ -50,13 +51,13 @@ func (r *race) excess() float64 {
 	if r.onNew.Of == 0 {
 		return 1
 	}
-	return share(r.onNew) - share(r.onOld)
+	return r.onNew.Share() - r.onOld.Share()
 }
 
 func (r *race) frequencyIn(results []reports.CheckResult, check string) (total reports.Frequency) {
 	for _, c := range results {
 		if c.ID == check && c.Baseline != nil {
-			total = sum(total, c.Baseline.Races[r.name])
+			total = total.Plus(c.Baseline.Races[r.name])
 		}
 	}
 	return total

@@ -3,6 +3,8 @@ package suspect
 import (
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/decision"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -15,13 +17,17 @@ const (
 	changedVerdict             // a check that no longer applies, or no longer fails
 	failedRaces                // a new failure of the sweep in races, which a baseline has no answers for
 	newFailure
+	goneFailure // a known failure that the main run has not shown
 )
 
 // suspect is a suspect with all that its repetitions have shown.
 type suspect struct {
 	reports.Suspect
-	kind         kind
-	isOpenAccess bool
+	kind     kind
+	severity decision.Severity
+	// rules allow what the control has in this check. If the suspect is a known race, they allow that too.
+	rules       []reports.Expectation
+	isKnownRace bool
 	// attempts is empty unless the kind is changedAnswer.
 	attempts reports.Attempts
 	// operation has given the changed answer.
@@ -29,8 +35,10 @@ type suspect struct {
 	// values has each value that a difference had on the new build, and symptoms the symptoms of each failure there.
 	values   []string
 	symptoms [][]reports.Symptom
-	// oldCodes has the reason codes of the failures on the old build.
-	oldCodes []string
+	// findings has those of the symptoms that no rule allows.
+	findings []reports.Symptom
+	// onOld has the symptoms of all failures of the check on the old build.
+	onOld []reports.Symptom
 	// newNames has the names that the repetitions have found for a lost property.
 	newNames []string
 	// races is empty unless the kind is failedRaces.
@@ -44,6 +52,8 @@ type suspect struct {
 	replays []reports.Decision
 
 	rounds int
+	// lastAttempts is the number of attempts that the last round has added on the new build.
+	lastAttempts int
 	// isSampled is true after the first round for its entry, even if that round has repeated only other suspects.
 	isSampled bool
 }
@@ -60,26 +70,45 @@ func ofDifference(d reports.Difference) *suspect {
 		s.attempts = *d.Attempts
 		s.hasEnded = !d.Attempts.IsLasting
 		s.operation = d.Answer.Operation
-		s.isOpenAccess = d.Answer.IsOfCaller && d.Answer.Before.Class == reports.AnswerForbidden
+	}
+
+	if d.OpensAccess() {
+		s.severity = decision.OpenAccess
 	}
 	return s
 }
 
-func ofFailure(c reports.CheckResult, baseline *reports.Baseline) *suspect {
+// ofFailure gets the rules of the run, and a baseline that may be empty.
+func ofFailure(c reports.CheckResult, rules []reports.Expectation, baseline *reports.Baseline) *suspect {
 	s := &suspect{
 		Suspect: reports.Suspect{Check: c.ID, Detail: c.Reason},
-		kind:    newFailure, isOpenAccess: c.ShowsOpenAccess(), symptoms: [][]reports.Symptom{c.Observed()},
-		races: racesIn(c, baseline),
+		kind:    newFailure, onOld: slices.Clone(baseline.Symptoms[c.ID]), races: racesIn(c, baseline),
+		rules: lists.Filter(rules, func(e reports.Expectation) bool { return e.Covers(c.ID) }),
 	}
-	for _, symptom := range baseline.Symptoms[c.ID] {
-		s.oldCodes = append(s.oldCodes, symptom.Code)
+	s.isKnownRace = s.knownRate().Of > 0 && decision.IsKnown(c, s.rules)
+	if baseline.Verdicts[c.ID].IsFailure() {
+		s.rules = append(s.rules, decision.Expecting(c.ID, s.onOld)...)
 	}
 	if len(s.races) > 0 {
 		s.kind = failedRaces
 	}
 
-	s.hasEnded = s.kind == newFailure && c.Code == reports.CaseDiffers // a write counts as lost only if it has worked later
+	s.learnSymptoms(c)
+	s.hasEnded = s.kind == newFailure && c.Code == reports.CaseDiffers && !isEmpty(baseline) // a write counts as lost only if it has worked later
 	return s
+}
+
+func ofGoneFailure(c reports.CheckResult) *suspect {
+	return &suspect{Suspect: reports.Suspect{Check: c.ID, Detail: "the known failure is gone"}, kind: goneFailure, hasEnded: true}
+}
+
+func (s *suspect) knownRate() reports.Frequency { return decision.KnownRate(s.Check, s.rules) }
+
+// learnSymptoms records a failure on the new build.
+func (s *suspect) learnSymptoms(c reports.CheckResult) {
+	s.symptoms = append(s.symptoms, c.Observed())
+	s.findings = append(s.findings, decision.Unexcused(c, s.rules)...)
+	s.severity = decision.SeverityOf(s.Check, s.findings...)
 }
 
 // hasCases is false for a suspect that needs its whole check.
@@ -91,6 +120,11 @@ func (s *suspect) isIntermittent() bool { return s.attempts.Frequency.Shown < s.
 // count adds the results of a round. It reads the new build first, to learn the values and symptoms of the suspect. A result of the
 // old build counts only if it has such a value or symptom.
 func (s *suspect) count(onNew, onOld []reports.CheckResult) {
+	for _, c := range onOld {
+		if c.ID == s.Check && c.Verdict.IsFailure() {
+			s.onOld = append(s.onOld, c.Observed()...)
+		}
+	}
 	if s.kind == failedRaces {
 		s.countRaces(onNew, onOld)
 		return
@@ -99,35 +133,21 @@ func (s *suspect) count(onNew, onOld []reports.CheckResult) {
 	for _, c := range onNew {
 		if c.ID == s.Check {
 			s.learn(c)
-			s.New = sum(s.New, s.frequencyIn(c))
+			s.New = s.New.Plus(s.frequencyIn(c))
 		}
 	}
 
 	for _, c := range onOld {
 		if c.ID == s.Check {
-			s.Old = sum(s.Old, s.frequencyIn(c))
-		}
-		if c.ID == s.Check && c.Verdict.IsFailure() {
-			s.oldCodes = append(s.oldCodes, c.Code)
+			s.Old = s.Old.Plus(s.frequencyIn(c))
 		}
 	}
 }
 
-// hasUnmatched reports whether only the new build has failed with one of some reason codes.
-func (s *suspect) hasUnmatched(codes []string) bool {
-	return slices.ContainsFunc(slices.Concat(s.symptoms...), func(symptom reports.Symptom) bool {
-		return slices.Contains(codes, symptom.Code) && !slices.Contains(s.oldCodes, symptom.Code)
-	})
-}
-
-func sum(a, b reports.Frequency) reports.Frequency {
-	return reports.Frequency{Shown: a.Shown + b.Shown, Of: a.Of + b.Of}
-}
-
 // learn records the values and symptoms with which a repetition on the new build shows the suspect.
 func (s *suspect) learn(c reports.CheckResult) {
-	if s.kind == newFailure && isNewFailure(c) {
-		s.symptoms = append(s.symptoms, c.Observed())
+	if s.kind == newFailure && s.isNewFailure(c) {
+		s.learnSymptoms(c)
 	}
 
 	for _, d := range s.wrongAnswersIn(c) {
@@ -191,12 +211,14 @@ func (s *suspect) frequencyOfAnswer(c reports.CheckResult) reports.Frequency {
 	return total
 }
 
-// isNewFailure is false for a check that fails only for its changed answers, which are suspects of their own.
-func isNewFailure(c reports.CheckResult) bool {
-	if c.Code == reports.Changed {
+// isNewFailure is false for a check that fails only for its changed answers, which are other suspects. A known race does not count
+// for a suspect with other symptoms either.
+func (s *suspect) isNewFailure(c reports.CheckResult) bool {
+	isOtherRace := !s.isKnownRace && s.knownRate().Of > 0 && decision.IsKnown(c, s.rules)
+	if c.Code == reports.Changed || isOtherRace {
 		return false
 	}
-	return c.Verdict.IsFailure() && (c.Expectation.Status == reports.Unexpected || c.Expectation.Excuse == reports.ExcuseNoResultInBaseline)
+	return c.IsNewFailure() || (c.Verdict.IsFailure() && c.Expectation.Excuse == reports.ExcuseNoResultInBaseline)
 }
 
 // frequencyIn returns how often a result of the check shows the suspect. A result that proves nothing has no attempts.
@@ -207,7 +229,7 @@ func (s *suspect) frequencyIn(c reports.CheckResult) reports.Frequency {
 	case s.kind == changedAnswer && c.Baseline != nil:
 		return s.frequencyOfAnswer(c)
 
-	case isShown || (isNewFailure(c) && s.hasSymptomsOf(c)):
+	case isShown, s.isNewFailure(c) && s.hasSymptomsOf(c), s.kind == goneFailure && c.Verdict == reports.Pass:
 		return reports.Frequency{Shown: 1, Of: 1}
 	case s.kind == changedAnswer:
 	case s.kind == changedAging && (c.Baseline == nil || c.Baseline.Compared == 0):
@@ -245,8 +267,8 @@ func (s *suspect) hasValueOf(d reports.Difference) bool {
 
 // hasSymptomsOf reports whether a failure is as bad as one of the failures on the new build.
 func (s *suspect) hasSymptomsOf(c reports.CheckResult) bool {
-	known := reports.Expecting(c.ID, c.Observed())
+	known := decision.Expecting(c.ID, c.Observed())
 	return slices.ContainsFunc(s.symptoms, func(symptoms []reports.Symptom) bool {
-		return len(reports.Unexcused(reports.CheckResult{ID: c.ID, Verdict: reports.Fail, Symptoms: symptoms}, known)) == 0
+		return len(decision.Unexcused(reports.CheckResult{ID: c.ID, Verdict: reports.Fail, Symptoms: symptoms}, known)) == 0
 	})
 }
