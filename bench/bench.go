@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/audit"
-	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/internal/threshold"
 	"github.com/nacos-tck/nacos-tck/bench/internal/work"
 	"github.com/nacos-tck/nacos-tck/bench/meter"
@@ -20,6 +19,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/plan"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -50,7 +50,7 @@ type Options struct {
 	// Max is the regression that Pair allows, see compare.InTurnsWithin.
 	Max float64
 	// Accepted are the intended regressions of Pair.
-	Accepted []compare.Regression
+	Accepted []decision.Regression
 	// PairOut is a directory in which Pair keeps histograms of classes and the lists of the search for leaks. It may be empty.
 	PairOut string
 	// Unsupported are the features and parts that the servers of Pair are known to lack; see fixtures.Parts.

@@ -194,12 +194,12 @@ func TestAKnownLossHidesNoWorseLoss(t *testing.T) {
 
 func TestAStoredRunWithoutSymptomsGetsItsBroadEntriesAndAWarning(t *testing.T) {
 	g := NewWithT(t)
-	stored := &reports.Run{Kind: reports.ChaosRun, Checks: []reports.CheckResult{failedCheck("unchanged", "kill", "changed")}}
+	stored := &reports.Run{Kind: reports.ChaosRun, Checks: []reports.CheckResult{failedCheck("no-empty-list", "kill", "empty")}}
 	before := &fixtures.Expectations{Known: chaos.KnownFailures(stored, scenario.Shipped(), nil)}
 
 	known := fixtures.ExpectationsFrom(stored, before).Reports()
 
-	g.Expect(newFailures(known, failedCheck("unchanged", "pause", "changed"))).To(BeEmpty())
+	g.Expect(newFailures(known, failedCheck("no-empty-list", "pause", "empty"))).To(BeEmpty())
 	g.Expect(known).To(HaveEach(HaveField("Renewal", Not(BeEmpty()))))
 }
 

@@ -10,11 +10,12 @@ import (
 	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/decision/suspect"
 	"github.com/nacos-tck/nacos-tck/internal/lists"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/operations/baseline"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// confirmation repeats parts of a run with a baseline or an expectations file, after all its scenarios have ended.
+// confirmation repeats parts of a run with a control, after all its scenarios have ended.
 type confirmation struct {
 	options Options
 	// log has the results of the main run. Its end has the outcome.
@@ -80,7 +81,21 @@ func (o Options) repeatsForFile() bool {
 }
 
 // hasControl reports whether the run repeats its findings. Otherwise their first results stand.
-func (o Options) hasControl() bool { return o.Baseline != nil || (o.hasFile() && o.repeatsForFile()) }
+func (o Options) hasControl() bool {
+	return o.Baseline != nil || (o.hasFile() && o.repeatsForFile()) || o.isAgainstCatalogue()
+}
+
+// isAgainstCatalogue reports whether the catalogue is the control. It knows nothing about the races of a release that no run has examined.
+func (o Options) isAgainstCatalogue() bool {
+	hasOtherControl := o.Baseline != nil || o.hasFile() || o.WritesExpectations
+	if !o.MayUseCatalogue || hasOtherControl || o.Defects || o.Budget > 0 {
+		return false
+	}
+
+	target := o.Source.Target()
+	nearest, _ := release.Find(target.Version)
+	return target.IsRelease && nearest.Recorded && nearest.Is(target.Version)
+}
 
 func newConfirmation(o Options, log *reports.Log) *confirmation {
 	if o.Baseline != nil {
@@ -96,6 +111,7 @@ func newConfirmation(o Options, log *reports.Log) *confirmation {
 	}
 
 	c.suspects = suspect.NewList(log, c.oldSide != nil)
+	c.suspects.IsAgainstCatalogue = o.isAgainstCatalogue()
 	c.suspects.RunsAlone = newSchedule(log).runsAlone
 	return c
 }

@@ -70,6 +70,8 @@ type Options struct {
 	// WritesExpectations says that a file will be made from the run. Checks then run again to find races, and the sweep sends each
 	// race in both orders.
 	WritesExpectations bool
+	// MayUseCatalogue makes the catalogue the control of a run without another one, if it was confirmed on the release of the server.
+	MayUseCatalogue bool
 	// Sink stores the log during the run, Observer shows the progress. Both may be nil.
 	Sink     engine.Sink
 	Observer engine.Observer
@@ -248,7 +250,7 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 // confirmerFor returns the function for engine.Session.Confirm. Its context lacks the values for the servers of the main run.
 // The sweep may be nil.
 func confirmerFor(ctx context.Context, o Options, generated *sweep.Sweep) func(*reports.Log) {
-	if o.round != nil || o.isControl || (o.Keep == nil && o.Baseline == nil && !o.repeatsForFile()) {
+	if o.round != nil || o.isControl || (o.Keep == nil && !o.hasControl() && !o.repeatsForFile()) {
 		return nil
 	}
 

@@ -5,7 +5,6 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
-	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // The reasons why a failure is expected in a run with a baseline.
@@ -56,7 +55,7 @@ func compareWithBaseline(r *reports.Run, log *reports.Log) {
 
 		for j := range c.Baseline.Differences {
 			d := &c.Baseline.Differences[j]
-			accepting := changes.Accepting(*d, b.Accepted)
+			accepting := Accepting(*d, b.Accepted)
 			for _, a := range accepting {
 				d.Accepted = a.Reason
 				used[a] = true

@@ -4,11 +4,12 @@
 // A check fails with symptoms. Each symptom that no rule allows is a finding, and has a severity (severity.go).
 //
 // A rule is a reports.Expectation. Entries of an expectations file, known defects of a release and the failures of a baseline
-// all become rules, and Unexcused matches them (rule.go).
+// all become rules, and Unexcused matches them (rule.go). Intended changes are matched in the same way (accepted.go).
 //
-// The control is what a build is compared with: the old build, a baseline, or an expectations file. A run without a control is an
-// audit, in which each finding fails. With a control, a product repeats its findings, and Decide reads the counts (this file).
-// Package suspect keeps those counts, and chooses what to repeat next.
+// The control is what a build is compared with: the old build, a baseline, an expectations file, or the catalogue for an official
+// release. A run without a control is an audit, in which each finding fails. With a control, a product repeats its findings, and Decide
+// reads the counts (this file).
+// Package suspect keeps those counts, and chooses what to repeat next. A crash ends its run, and has its own count (crashes.go).
 //
 // Assemble applies the rules and the stored decisions to an event log, and gives the exit code (run.go).
 package decision

@@ -37,9 +37,20 @@ func allows(e reports.Expectation, c reports.CheckResult, s reports.Symptom) boo
 		return true
 	case e.Code != "" && e.Code != c.Code && e.Code != s.NarrowestCode() && !hasCause(s, e.Code):
 		return false
+	}
+
+	if known.Case != "" && known.Case == formerCaseOf(c, s) {
+		known.Case = ""
+	}
+	return describes(known, s)
+}
+
+// describes reports whether a symptom is of a known kind, and within its limits.
+func describes(known reports.KnownSymptom, s reports.Symptom) bool {
+	switch {
 	case known.Code != "" && known.Code != s.Code && !hasCause(s, known.Code):
 		return false
-	case known.Case != "" && !slices.Contains([]string{s.Case, s.Race, s.NarrowestCase(), formerCaseOf(c, s)}, known.Case):
+	case !slices.Contains([]string{"", s.Case, s.Race, s.NarrowestCase()}, known.Case):
 		return false
 	case known.Percent > 0 && s.Total > 0 && 100*s.Count > known.Percent*s.Total:
 		return false
@@ -93,7 +104,7 @@ func explainsDoubt(e reports.Expectation, c reports.CheckResult) bool {
 // allowsMilder reports whether a change has come late that is known not to come at all. The end of the recording decides between both.
 func allowsMilder(e reports.Expectation, s reports.Symptom) bool {
 	isSameAssertion := e.Symptom.Case == "" || (e.Symptom.Case == reports.CaseLaterAssertion) == (s.Case == reports.CaseLaterAssertion)
-	return (e.Finding != "" || e.IsEarlier) && e.Symptom.Code == codeNever && s.Code == codeTooLate && isSameAssertion
+	return e.Symptom.Code == codeNever && s.Code == codeTooLate && isSameAssertion
 }
 
 // yieldsToOther reports whether an entry says nothing about a check with another verdict. A generated entry for a check that was not

@@ -118,8 +118,7 @@ func TestALateChangeIsMilderThanNone(t *testing.T) {
 		isAllowed bool
 	}{
 		"a generated entry":        {reports.Expectation{Finding: "f", Symptom: never("")}, lateLater, true},
-		"an earlier entry":         {reports.Expectation{IsEarlier: true, Symptom: never("")}, late, true},
-		"an entry of the user":     {reports.Expectation{Symptom: never("")}, late, false},
+		"an entry of the user":     {reports.Expectation{Symptom: never("")}, late, true},
 		"the first assertion":      {reports.Expectation{Finding: "f", Symptom: never("refused")}, late, true},
 		"a later assertion":        {reports.Expectation{Finding: "f", Symptom: never(reports.CaseLaterAssertion)}, lateLater, true},
 		"only known for the first": {reports.Expectation{Finding: "f", Symptom: never("refused")}, lateLater, false},

@@ -47,7 +47,8 @@ type Suspect struct {
 	// New and Old say how often the repetitions on each build have shown the suspect.
 	New Frequency `json:"new"`
 	Old Frequency `json:"old"`
-	// Control says what Old counts: "baseline", "expectations" or "before the upgrade". It is absent for the old build.
+	// Control says what Old counts: "baseline", "expectations", "catalogue", "other server" or "before the upgrade". It is absent for
+	// the old build.
 	Control string `json:"control,omitempty"`
 	// Sightings is set if the suspect was not repeated, because the main run has decided it. It counts the scenarios that have shown it
 	// there. Old then has only the number of scenarios that the expectations explain.
@@ -146,7 +147,7 @@ func (s Suspect) Evidence() string {
 	case s.Sightings > 0 && s.Decision == DecisionSevere:
 		return "failed: severe, so once is enough; " + cmp.Or(s.Control, "old build") + " never"
 	case s.Sightings > 0:
-		return fmt.Sprintf("failed: in %s of the run; expectations %d", Number(s.Sightings, "scenario"), s.Old.Shown)
+		return fmt.Sprintf("failed: in %s of the run; %s %d", Number(s.Sightings, "scenario"), cmp.Or(s.Control, "expectations"), s.Old.Shown)
 	}
 
 	when := ""

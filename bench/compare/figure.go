@@ -5,6 +5,7 @@ import (
 	"math"
 
 	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/decision"
 )
 
 // Figure is one measured quantity of the old and the new server. Smaller is better, except for a capacity.
@@ -29,7 +30,7 @@ type Figure struct {
 	// file is the log or the holder that has made the figure worse, if it is known.
 	file string
 	// accepted is the entry that has raised the tolerance, or nil. needsAcceptance is true if the figure would not pass without it.
-	accepted        *Regression
+	accepted        *decision.Regression
 	needsAcceptance bool
 	// scenario begins the name of a figure of a Set.
 	scenario string

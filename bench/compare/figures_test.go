@@ -9,6 +9,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/decision"
 )
 
 func valuesByName(r *result.Run) map[string]Value {
@@ -134,7 +135,7 @@ func TestTheStallsOfAnOperationCountOnlyWhereOthersHideThem(t *testing.T) {
 }
 
 func TestAnAcceptedLossOfThroughputIsALongerTimeBetweenAnswers(t *testing.T) {
-	strict := trial{minChange: 0.05, accepted: []Regression{{Figures: []string{"*"}, Limit: 0.75}}}
+	strict := trial{minChange: 0.05, accepted: []decision.Regression{{Figures: []string{"*"}, Limit: 0.75}}}
 
 	for k, limit := range map[kind]float64{throughput: 3, median: 0.75, failures: 0.05, control: 0.05, traffic: 0.05} {
 		lenient, _ := strict.withAcceptance(definition{name: "a", kind: k})

@@ -3,6 +3,8 @@ package compare
 import (
 	"slices"
 	"time"
+
+	"github.com/nacos-tck/nacos-tck/decision"
 )
 
 // level is the kind of the figure of a Level.
@@ -17,7 +19,7 @@ type Level struct {
 	// Holder has most of the difference. It may be empty.
 	Holder string
 
-	accepted        *Regression
+	accepted        *decision.Regression
 	needsAcceptance bool
 }
 
@@ -61,7 +63,7 @@ func (r Rules) withLimit(l Level, leastShare float64, limitOf func(share float64
 	share := max(leastShare, r.Max)
 	l.Limit = limitOf(share)
 
-	l.accepted = acceptanceOf(l.Name, r.Accepted, share)
+	l.accepted = decision.Tolerating(l.Name, r.Accepted, share)
 	if l.accepted != nil {
 		l.needsAcceptance = l.Exceeds()
 		l.Limit = limitOf(l.accepted.Limit)

@@ -6,43 +6,18 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/decision"
 )
 
 // Rules say by how much the second server of a pair may be worse.
 type Rules struct {
 	// Max is a fraction of the first server's values, as for InTurnsWithin.
 	Max      float64
-	Accepted []Regression
-}
-
-// Regression is an intended change. It gives some figures a larger tolerance, and the usual rules then decide. It covers no failures,
-// no lost writes and no leaks.
-type Regression struct {
-	// Figures are names as in a Row; "*" matches any characters.
-	Figures []string
-	// Limit is a fraction of the old value. For a throughput, it is the largest loss.
-	Limit  float64
-	Reason string
-}
-
-func (r Regression) covers(name string) bool {
-	return slices.ContainsFunc(r.Figures, func(pattern string) bool {
-		return pattern == name || (strings.Contains(pattern, "*") && reports.Expectation{Check: pattern}.Covers(name))
-	})
-}
-
-// acceptanceOf returns the first entry for a figure that allows more than a fraction, or nil.
-func acceptanceOf(name string, accepted []Regression, allowed float64) *Regression {
-	at := slices.IndexFunc(accepted, func(r Regression) bool { return r.Limit > allowed && r.covers(name) })
-	if at < 0 {
-		return nil
-	}
-	return &accepted[at]
+	Accepted []decision.Regression
 }
 
 // withAcceptance returns the trial with the tolerance of a figure, and the entry that has raised that tolerance.
-func (t trial) withAcceptance(d definition) (trial, *Regression) {
+func (t trial) withAcceptance(d definition) (trial, *decision.Regression) {
 	if d.kind == failures || d.kind == control || d.kind == traffic {
 		return t, nil
 	}
@@ -51,7 +26,7 @@ func (t trial) withAcceptance(d definition) (trial, *Regression) {
 	if t.scenario != "" {
 		name = t.scenario + ": " + name
 	}
-	accepted := acceptanceOf(name, t.accepted, t.minChange)
+	accepted := decision.Tolerating(name, t.accepted, t.minChange)
 	if accepted == nil {
 		return t, nil
 	}
@@ -94,7 +69,7 @@ func (c Comparison) exceptAccepted() string {
 }
 
 // WithUnused returns the comparison with a note for each entry that no figure has needed. Such an entry can hide the next regression.
-func (c Comparison) WithUnused(accepted []Regression) Comparison {
+func (c Comparison) WithUnused(accepted []decision.Regression) Comparison {
 	for _, r := range accepted {
 		isUsed := slices.ContainsFunc(c.Figures, func(f Figure) bool { return f.needsAcceptance && slices.Equal(f.accepted.Figures, r.Figures) })
 		if !isUsed {

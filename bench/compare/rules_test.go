@@ -7,10 +7,11 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/decision"
 )
 
-func accepting(limit float64, figures ...string) []compare.Regression {
-	return []compare.Regression{{Figures: figures, Limit: limit, Reason: "an audit"}}
+func accepting(limit float64, figures ...string) []decision.Regression {
+	return []decision.Regression{{Figures: figures, Limit: limit, Reason: "an audit"}}
 }
 
 func TestARegressionIsAcceptedUpToItsLimit(t *testing.T) {
@@ -21,7 +22,7 @@ func TestARegressionIsAcceptedUpToItsLimit(t *testing.T) {
 
 	for name, c := range map[string]struct {
 		second   []*result.Run
-		accepted []compare.Regression
+		accepted []decision.Regression
 		outcome  compare.Outcome
 		says     string
 	}{

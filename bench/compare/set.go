@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/decision"
 )
 
 const (
@@ -24,7 +25,7 @@ type Set struct {
 	// Max is the allowed regression as a fraction, by default DefaultSetMax.
 	Max float64
 	// Accepted are the intended regressions. Their figures begin with the name of a scenario, which Of provides.
-	Accepted []Regression
+	Accepted []decision.Regression
 
 	scenario string
 	joined   Comparison

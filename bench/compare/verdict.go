@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/decision"
 )
 
 // design is how two servers were tested.
@@ -36,7 +37,7 @@ type trial struct {
 	scenarios int
 	// scenario begins the names of the figures in a set, for the accepted regressions.
 	scenario string
-	accepted []Regression
+	accepted []decision.Regression
 }
 
 // compare is the comparison behind all commands. The given doubts keep a server from passing, but not from being worse.

@@ -19,13 +19,16 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // exploration is a run of conformance.Explore in virtual time, on a reference server.
 type exploration struct {
 	conformance.ExploreOptions
-	server    embedded.Options
+	server embedded.Options
+	// other changes the server to compare with.
+	other     []refserver.Option
 	withLogin bool
 	// adapt returns the source that the run gets. after is called when the run has ended.
 	adapt func(*embedded.Source) fixtures.Source
@@ -51,7 +54,7 @@ func (x exploration) run(t *testing.T) (run *reports.Run) {
 		}
 		target := start(x.server)
 		x.Source = target
-		x.Against = start(embedded.Options{Line: x.server.Line})
+		x.Against = start(embedded.Options{Line: x.server.Line, Options: x.other})
 		if x.withLogin {
 			protected, _, err := target.StartWithAuthentication(t.Context(), 0)
 			if err != nil {

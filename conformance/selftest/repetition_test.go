@@ -33,7 +33,9 @@ var serversByName = map[string]func(*behaviour.Behaviour){
 }
 
 // testServers makes the main run on one server, and its repetitions on another. It also returns whether there was a repetition.
-func testServers(t *testing.T, check string, known *fixtures.Expectations, first, second string) (run *reports.Run, hasRepeated bool) {
+func testServers(
+	t *testing.T, check string, known *fixtures.Expectations, first, second string, changes ...func(*conformance.Options),
+) (run *reports.Run, hasRepeated bool) {
 	start := func(name string) (fixtures.Source, error) {
 		build, _ := behaviour.ForLine(fixtures.DefaultLine)
 		serversByName[name](&build)
@@ -48,6 +50,9 @@ func testServers(t *testing.T, check string, known *fixtures.Expectations, first
 
 		o := conformance.Options{Source: source, Expectations: known.Reports(), Catalogue: known.Catalogue, Keep: conformance.NewBaseline()}
 		o.Select = []string{check}
+		for _, change := range changes {
+			change(&o)
+		}
 		o.Fresh = func(context.Context) (fixtures.Source, error) {
 			hasRepeated = true
 			return start(second)
@@ -103,6 +108,40 @@ func TestRepetitionsClearAllButSevereFailures(t *testing.T) {
 		run, hasRepeated := testServers(t, c.check, known, c.first, c.second)
 		if hasRepeated != c.isRepeated || run.Exit != c.exit {
 			t.Errorf("%+v: found a repetition: %t, the exit code %d, and %v", c, hasRepeated, run.Exit, run.Suspects)
+		}
+	}
+}
+
+func TestTheCatalogueIsTheControlOfAnExaminedRelease(t *testing.T) {
+	testenv.Repetitive(t)
+	const pushed, visible = "naming.push.change-pushed.registration-udp", "naming.lifecycle.registration-visible.v1-list"
+
+	for name, c := range map[string]struct {
+		version, check, first, second string
+		wantsDefects                  bool
+		// decided is empty for an audit.
+		decided string
+		exit    int
+	}{
+		"chance":          {"2.5.1", pushed, "late pushes", "correct", false, "flaky: 0 of 24 times; catalogue 0 of 1", reports.ExitExpected},
+		"a defect":        {"2.5.1", pushed, "late pushes", "late pushes", false, "failed: 8 of 8 times; catalogue 0 of 1", reports.ExitFailed},
+		"a loss":          {"2.5.1", visible, "lost data", "correct", false, "failed: severe, so once is enough; catalogue never", reports.ExitFailed},
+		"with --defects":  {"2.5.1", pushed, "late pushes", "correct", true, "", reports.ExitFailed},
+		"a later release": {"2.5.99", pushed, "late pushes", "correct", false, "", reports.ExitFailed},
+	} {
+		run, _ := testServers(t, c.check, &fixtures.Expectations{}, c.first, c.second, func(o *conformance.Options) {
+			o.MayUseCatalogue = true
+			o.Defects = c.wantsDefects
+			o.Source.Target().IsRelease = true
+			o.Source.Target().Version = c.version
+		})
+
+		decided := ""
+		for _, s := range run.Suspects {
+			decided += s.Evidence()
+		}
+		if decided != c.decided || run.Exit != c.exit {
+			t.Errorf("%s: found %q and the exit code %d", name, decided, run.Exit)
 		}
 	}
 }

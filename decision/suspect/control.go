@@ -77,6 +77,8 @@ func (l *List) nameOfControl(s *suspect) string {
 		return ""
 	case l.hasBaseline && l.rateInFile(s).Of == 0:
 		return "baseline"
+	case l.IsAgainstCatalogue:
+		return "catalogue"
 	}
 	return "expectations"
 }

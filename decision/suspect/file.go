@@ -86,9 +86,12 @@ func (s *suspect) signatures() (all []reports.Symptom) {
 
 // withinLimit keeps a very bad build from being repeated for long. It returns the suspects whose repetitions have begun, and adds
 // others only until the repetitions have confirmed a failure. For the rest, the first result stands.
+//
+// Other servers report the version of a release too, and differ from it in hundreds of checks. So against the catalogue, a run that has
+// failed at once repeats nothing.
 func (l *List) withinLimit(waiting []*suspect) []*suspect {
 	begun := lists.Filter(waiting, func(s *suspect) bool { return s.rounds > 0 })
-	if len(begun) > 0 || (len(l.repeated) > 0 && l.hasFailure()) {
+	if len(begun) > 0 || ((len(l.repeated) > 0 || l.IsAgainstCatalogue) && l.hasFailure()) {
 		return begun
 	}
 	return waiting[:min(len(waiting), mostChecks)]

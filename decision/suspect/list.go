@@ -25,8 +25,10 @@ type key struct{ check, testCase, cause string }
 type List struct {
 	// RunsAlone reports whether the repetitions of a check must not run beside other checks. It may be nil.
 	RunsAlone func(check string) bool
+	// IsAgainstCatalogue is true if the known defects of a release take the place of an expectations file.
+	IsAgainstCatalogue bool
 
-	// baseline is empty if the control is an expectations file.
+	// baseline is empty if the control is an expectations file or the catalogue.
 	baseline             *reports.Baseline
 	hasBaseline, hasBase bool
 	rules                []reports.Expectation

@@ -4,9 +4,12 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/sequence"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/view"
+	"github.com/nacos-tck/nacos-tck/decision"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // explorer is a run between its preparation and its report.
@@ -20,11 +23,14 @@ type explorer struct {
 	tally
 	// historyRows is the most that the attempts so far can have left.
 	historyRows int
-	// suspects are the shortest sequences that have shown each difference, until it is examined.
-	suspects map[string][]sequence.Sequence
-	// unexamined has a sequence for each difference whose repetition had no result.
-	unexamined map[string]sequence.Sequence
+	// suspects has the shortest sequences that have shown each difference, until it is examined.
+	suspects map[string][]suspect
+	// unexamined has the differences whose repetitions have decided nothing.
+	unexamined map[string]bool
 	findings   []finding
+	// decided has the counts of the suspects that have failed or shown again.
+	decided     []reports.Suspect
+	examinedFor time.Duration
 }
 
 // attempt is a sequence with the answers of both servers.
@@ -45,6 +51,10 @@ func (a *attempt) shows(id string) bool {
 	}
 	_, shows := a.differences[id]
 	return shows
+}
+
+func (a *attempt) severityOf(id string) decision.Severity {
+	return decision.SeverityOf(id, symptomsOf(a.differences[id])...)
 }
 
 // try sends a sequence to both servers. It returns nil if their answers prove nothing.

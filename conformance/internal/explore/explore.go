@@ -51,7 +51,7 @@ type Options struct {
 func explore(ctx context.Context, o Options) (e *explorer, err error) {
 	e = &explorer{
 		Options: o, lanes: make(chan struct{}, o.Lanes),
-		suspects: map[string][]sequence.Sequence{}, unexamined: map[string]sequence.Sequence{},
+		suspects: map[string][]suspect{}, unexamined: map[string]bool{},
 		tally: tally{steps: map[string]int{}, pairs: map[[2]string]bool{}, excused: map[string]bool{}, expected: map[string]bool{}},
 	}
 	withCallers := ChecksLogins(ctx, o.Target.Target) && ChecksLogins(ctx, o.Other.Target)
@@ -104,7 +104,7 @@ func (e *explorer) replay(ctx context.Context) error {
 				return fmt.Errorf("the step %s cannot be sent: %s", step, o.reason)
 			}
 		}
-		if !e.reserveHistory(q, 3, 1) {
+		if !e.reserveHistory(q, 1+firstRound, 1) {
 			return errors.New("the sequences would leave more rows of history than --history-rows allows")
 		}
 	}

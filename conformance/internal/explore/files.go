@@ -22,7 +22,7 @@ func (e *explorer) save(f finding) (file string, err error) {
 		return "", fmt.Errorf("save the findings: %w", err)
 	}
 	base := filepath.Join(e.Dir, strings.TrimPrefix(f.ids[0], prefix))
-	if err := atomicfile.WriteFile(base+".yaml", f.sequence.Marshal(e.headline(f)), 0o644); err != nil {
+	if err := atomicfile.WriteFile(base+".yaml", f.sequence.Marshal(headline(f.attempt, f.ids[0])), 0o644); err != nil {
 		return "", err
 	}
 	if text, isPossible := e.script(f); isPossible {
@@ -37,7 +37,7 @@ func (e *explorer) script(f finding) (text string, isPossible bool) {
 	steps := f.upTo(d.Step)
 	lines := []string{
 		"#!/bin/sh",
-		"# " + plaintext.Line(e.headline(f)),
+		"# " + plaintext.Line(headline(f.attempt, f.ids[0])),
 		"# Found:    " + plaintext.Line(d.Found),
 		"# Expected: " + plaintext.Line(d.Expected),
 		`: "${NACOS:?set NACOS to the URL of a server, such as http://127.0.0.1:8848/nacos, and TOKEN if it needs a login}"`,

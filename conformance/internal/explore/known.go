@@ -6,6 +6,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/sequence"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/view"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -27,23 +28,36 @@ func (k Known) Covers(id, steps string, d view.Difference) bool {
 	return matchesFound && matchesExpected && k.Differences.MatchString(id) && k.Steps.MatchString(steps)
 }
 
-// isKnown reports whether a difference at a step is known from the expectations or for the release, and notes that it has shown.
+// symptomsOf returns what rules can say about a difference. Its id names the operation and the property already.
+func symptomsOf(d view.Difference) []reports.Symptom {
+	symptoms := []reports.Symptom{{Code: differs}}
+	if d.Property == view.Outcome && d.Found == view.Accepted && d.Expected == view.Forbidden {
+		return append(symptoms, reports.Symptom{Code: reports.CauseLetIn})
+	}
+	return symptoms
+}
+
+// isKnown reports whether a rule of the catalogue or of the expectations allows a difference at a step, and notes that it has shown.
 func (e *explorer) isKnown(id string, steps sequence.Sequence, d view.Difference) bool {
-	reason := ""
+	var ofCatalogue []reports.Expectation
 	sent := steps[:d.Step+1].String()
 	for _, k := range e.Known {
 		if k.Covers(id[len(prefix):], sent, d) {
-			reason = k.Reason
+			ofCatalogue = append(ofCatalogue, reports.Expectation{Check: id, Reason: k.Reason})
 		}
 	}
-	isExpected := slices.ContainsFunc(e.Expectations, func(x reports.Expectation) bool { return x.Covers(id) })
+
+	failure := reports.CheckResult{ID: id, Verdict: reports.Fail, Code: differs, Symptoms: symptomsOf(d)}
+	if !decision.IsKnown(failure, slices.Concat(ofCatalogue, e.Expectations)) {
+		return false
+	}
+
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	switch {
-	case reason != "":
-		e.excused[reason] = true
-	case isExpected:
+	if len(ofCatalogue) > 0 {
+		e.excused[ofCatalogue[len(ofCatalogue)-1].Reason] = true
+	} else {
 		e.expected[id] = true
 	}
-	return reason != "" || isExpected
+	return true
 }

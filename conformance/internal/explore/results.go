@@ -19,8 +19,8 @@ const coverageSentence = "Most sequences must be compared, and both servers must
 func (e *explorer) operationResults() []result {
 	results := []result{e.coverageResult()}
 	undecided := maps.Clone(e.unexamined)
-	for id, sequences := range e.suspects {
-		undecided[id] = sequences[0]
+	for id := range e.suspects {
+		undecided[id] = true
 	}
 	for _, op := range sequence.Operations() {
 		for _, v := range op.APIs {
@@ -59,7 +59,7 @@ func (e *explorer) coverageResult() result {
 			"a server was too slow or refused connections, or the budget is too short", e.sequences, e.sequences+e.undecided)
 	case e.useful == 0 && !hasFindings && len(e.Replay) == 0:
 		return r.with(reports.Inconclusive, "nothing-shown", "in %d sequences, the servers have shown no write", e.sequences)
-	case e.suspicious > e.sequences/2 && !hasFindings:
+	case e.suspicious > e.sequences/2 && !hasFindings && len(e.Replay) == 0:
 		return r.with(reports.Inconclusive, "unsteady", "%d of %d sequences had differences that did not repeat, and that may hide others",
 			e.suspicious, e.sequences)
 	}
@@ -89,21 +89,21 @@ func (e *explorer) operationResult(s sequence.Step) result {
 
 // otherDifferences returns the results for the differences at an operation that are expected or undecided. It also reports whether the
 // operation has differed at all.
-func (e *explorer) otherDifferences(s sequence.Step, undecided map[string]sequence.Sequence) (results []result, hasDiffered bool) {
+func (e *explorer) otherDifferences(s sequence.Step, undecided map[string]bool) (results []result, hasDiffered bool) {
 	for _, property := range view.Properties() {
 		r := e.newResult(checkID(s)+"."+property, s)
 		switch {
 		case e.isFound(r.ID):
 			hasDiffered = true
+		case undecided[r.ID] && e.FailFast && len(e.findings) > 0:
+			hasDiffered = true
+			results = append(results, r.with(reports.NotRun, "fail-fast", "a difference was not examined, because of --fail-fast"))
+		case undecided[r.ID]:
+			hasDiffered = true
+			results = append(results, r.with(reports.Inconclusive, "not-repeated", "a difference could not be repeated within the limits"))
 		case e.expected[r.ID]:
 			hasDiffered = true
 			results = append(results, r.with(reports.Fail, differs, "the answers differ in %s; a known failure is not repeated", property))
-		case undecided[r.ID] != nil && e.FailFast && len(e.findings) > 0:
-			hasDiffered = true
-			results = append(results, r.with(reports.NotRun, "fail-fast", "a difference was not examined, because of --fail-fast"))
-		case undecided[r.ID] != nil:
-			hasDiffered = true
-			results = append(results, r.with(reports.Inconclusive, "not-repeated", "a difference could not be repeated within the limits"))
 		case slices.ContainsFunc(e.Expectations, func(x reports.Expectation) bool { return x.Check == r.ID }):
 			// With this result, the expectation stays in a file that is written again.
 			results = append(results, r.with(reports.NotRun, engine.NotInBudget, "no sequence has shown this known failure"))
@@ -120,6 +120,7 @@ func (e *explorer) differenceResult(f finding, id, file string) result {
 	d := f.differences[id]
 	r := e.newResult(id, f.steps[d.Step]).with(reports.Fail, differs, "%s has %s: %s, but %s has: %s",
 		f.upTo(d.Step), d.Property, plaintext.Cut(d.Found, longest), e.OtherName, plaintext.Cut(d.Expected, longest))
+	r.Symptoms = symptomsOf(d)
 	r.Again = plaintext.ShellWord(file)
 	if e.Doubt != "" {
 		r.Obstacle = e.Obstacle
@@ -146,9 +147,9 @@ func (f finding) writes() (names []string) {
 // cause is the same for findings whose writes differ only in their arguments and APIs, and that differ in the same property.
 func (f finding) cause() string { return fmt.Sprint(f.writes(), f.differences[f.ids[0]].Property) }
 
-func (e *explorer) headline(f finding) string {
-	d := f.differences[f.ids[0]]
-	steps := f.upTo(d.Step)
+func headline(a *attempt, id string) string {
+	d := a.differences[id]
+	steps := a.upTo(d.Step)
 	last := steps[len(steps)-1]
 	text := fmt.Sprintf("%s differs in %s", last.ID(), d.Property)
 	if d.Property == view.Outcome {

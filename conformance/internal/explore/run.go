@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/sequence"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/view"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -45,6 +46,7 @@ func CheckIDs() (ids []string) {
 // gets the log at the end.
 func Run(ctx context.Context, session engine.Session[*fixtures.Target], o Options) (*reports.Log, error) {
 	var statements []reports.Statement
+	var confirmation *reports.Confirmation
 	scenario := engine.Scenario[*fixtures.Target]{
 		ID: Scenario, Description: "Both servers get the same sequences of requests.", Class: engine.Shared,
 		Duration: o.Budget, Waiting: 2 * examinationTime,
@@ -54,6 +56,7 @@ func Run(ctx context.Context, session engine.Session[*fixtures.Target], o Option
 				return engine.Untestable("%w", err)
 			}
 			statements = e.statements()
+			confirmation = e.confirmation()
 			return e.record(rec)
 		},
 	}
@@ -72,6 +75,7 @@ func Run(ctx context.Context, session engine.Session[*fixtures.Target], o Option
 	}
 	log.Header.Selection = session.Header.Selection
 	log.Statements = statements
+	log.End.Confirmation = confirmation
 	log.Expectations = expectationsOf(resultsIn(log.Events), o.Expectations)
 	log = Evaluate(log)
 	if sink == nil {
@@ -87,12 +91,13 @@ func Run(ctx context.Context, session engine.Session[*fixtures.Target], o Option
 
 // result is a fact in the log: the outcome of the comparisons for one check.
 type result struct {
-	ID       string           `json:"id"`
-	Area     string           `json:"area"`
-	Verdict  reports.Verdict  `json:"verdict"`
-	Code     string           `json:"code,omitempty"`
-	Reason   string           `json:"reason"`
-	Obstacle reports.Obstacle `json:"obstacle,omitempty"`
+	ID       string            `json:"id"`
+	Area     string            `json:"area"`
+	Verdict  reports.Verdict   `json:"verdict"`
+	Code     string            `json:"code,omitempty"`
+	Reason   string            `json:"reason"`
+	Obstacle reports.Obstacle  `json:"obstacle,omitempty"`
+	Symptoms []reports.Symptom `json:"symptoms,omitempty"`
 	// Sentence is what the check is about.
 	Sentence string `json:"sentence"`
 	// Cause is the same for the differences of one finding, and Headline describes it.
@@ -131,6 +136,7 @@ func checksOf(results []result) (checks []engine.Check) {
 			Rule:       engine.Rule{Description: r.Sentence, Violation: r.Headline, Level: reports.Must, Applies: true},
 			Verify: func(_ gomega.Gomega, h engine.History) {
 				h.AddEvidence(r.events...)
+				h.ReportSymptoms(r.Symptoms)
 				h.DecideAs(reports.Result{Verdict: r.Verdict, Code: r.Code, Reason: r.Reason, Obstacle: r.Obstacle})
 			},
 		})
@@ -153,14 +159,17 @@ func Evaluate(log *reports.Log) *reports.Log {
 	return evaluated
 }
 
-// expectationsOf returns an expectation for each result that the file of the user covers. A sample of sequences cannot show that
+// expectationsOf returns an expectation for each result that the file of the user allows. A sample of sequences cannot show that
 // a difference is gone, so no expectation becomes stale.
 func expectationsOf(results []result, known []reports.Expectation) (expectations []reports.Expectation) {
 	for _, r := range results {
-		i := slices.IndexFunc(known, func(x reports.Expectation) bool { return x.Covers(r.ID) })
-		if i >= 0 && r.ID != coverageCheck && (r.Verdict == reports.Fail || r.Verdict == reports.Undeclared) {
-			expectations = append(expectations, reports.Expectation{Check: r.ID, Reason: known[i].Reason, Link: known[i].Link})
+		c := reports.CheckResult{ID: r.ID, Verdict: r.Verdict, Code: r.Code, Symptoms: r.Symptoms}
+		if r.ID == coverageCheck || (r.Verdict != reports.Fail && r.Verdict != reports.Undeclared) || !decision.IsKnown(c, known) {
+			continue
 		}
+
+		first := known[slices.IndexFunc(known, func(x reports.Expectation) bool { return x.Covers(r.ID) })]
+		expectations = append(expectations, reports.Expectation{Check: r.ID, Reason: first.Reason, Link: first.Link})
 	}
 	return expectations
 }
@@ -177,7 +186,7 @@ func (e *explorer) record(rec *engine.Recorder) error {
 			return err
 		}
 		if _, isKnown := causes[f.cause()]; !isKnown {
-			causes[f.cause()] = result{Cause: f.ids[0], Headline: e.headline(f)}
+			causes[f.cause()] = result{Cause: f.ids[0], Headline: headline(f.attempt, f.ids[0])}
 		}
 		for _, id := range f.ids {
 			r := e.differenceResult(f, id, file)

@@ -1,7 +1,6 @@
 package explore
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -80,14 +79,10 @@ func (e *explorer) note(a *attempt) {
 	}
 	e.count(a)
 	for id := range a.differences {
-		shortest := append(slices.Clone(e.suspects[id]), a.sequence)
-		slices.SortStableFunc(shortest, byLength)
+		shortest := append(slices.Clone(e.suspects[id]), suspect{id, a})
+		slices.SortStableFunc(shortest, inOrderOfRepetition)
 		e.suspects[id] = shortest[:min(len(shortest), mostSuspects)]
 	}
-}
-
-func byLength(a, b sequence.Sequence) int {
-	return cmp.Or(cmp.Compare(a.TotalDelay(), b.TotalDelay()), cmp.Compare(len(a), len(b)))
 }
 
 func (t *tally) count(a *attempt) {

@@ -18,7 +18,6 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/bench"
-	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
 	"github.com/nacos-tck/nacos-tck/bench/report"
@@ -27,6 +26,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/harm"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
@@ -46,7 +46,7 @@ type benchFlags struct {
 	pids   []int   // --server-pid of bench pair
 	// unsupported and accepted are the declarations in --expectations of bench pair.
 	unsupported []string
-	accepted    []compare.Regression
+	accepted    []decision.Regression
 	// starts is nil unless nacos-tck has started both servers of a pair.
 	starts *starts
 

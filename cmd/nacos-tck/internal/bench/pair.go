@@ -19,6 +19,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchdiff"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -135,7 +136,7 @@ func (f *benchFlags) readExpectations(file string) error {
 
 	f.unsupported = known.DeclaresUnsupported()
 	for _, r := range known.Regressions {
-		f.accepted = append(f.accepted, compare.Regression{Figures: r.Figures, Limit: r.Fraction(), Reason: r.Reason})
+		f.accepted = append(f.accepted, decision.Regression{Figures: r.Figures, Limit: r.Fraction(), Reason: r.Reason})
 	}
 	return nil
 }

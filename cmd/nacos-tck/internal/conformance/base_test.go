@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -54,7 +55,7 @@ func TestOnlyABuildThatStartsEmptyIsTestedAgainAfterACrash(t *testing.T) {
 	} {
 		build := cli.TargetFlags{Spec: test.spec}
 		ofOld := conformanceFlags{old: &build, tested: empty}
-		ofNew := conformanceFlags{old: &empty, tested: build, crashes: crashes{ofOld: []string{"panic"}}}
+		ofNew := conformanceFlags{old: &empty, tested: build, crashes: crashes{Crashes: decision.Crashes{Old: []string{"panic"}}}}
 
 		found := []bool{
 			ofOld.excusesCrashOfOld(c, lost),

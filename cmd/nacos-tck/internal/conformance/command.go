@@ -155,7 +155,7 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 		Options: options, SDK: nacossdk.SDK{}, Expectations: known.Reports(), Catalogue: known.Catalogue,
 		OneWay: f.oneWay, Sweep: true, Baseline: baseline, Accepted: known.Acceptances(), AcceptedFile: c.Flag("expectations").Value.String(),
 		Varying: known.Varying, Operations: operations, WritesExpectations: f.WritesExpectations(),
-		RestartAfterCrash: f.old == nil,
+		RestartAfterCrash: f.old == nil, MayUseCatalogue: f.old == nil,
 	}
 	if f.old != nil && baseline == nil {
 		o.Baseline, err = f.testBase(c, o, needs)

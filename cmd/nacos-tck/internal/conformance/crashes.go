@@ -12,19 +12,17 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
-
-// mostCrashes is the number of crashes after which a build is not tested again.
-const mostCrashes = 4
 
 // errTestAgain ends a run whose crash is no finding, because the old build crashes too.
 var errTestAgain = errors.New("the build must be tested again")
 
 // crashes has the reasons of the runs that have lost their servers.
 type crashes struct {
-	ofOld, ofNew []string
+	decision.Crashes
 	// control says why the control has not excused a crash, or is nil.
 	control []reports.Statement
 }
@@ -86,12 +84,12 @@ func (f *conformanceFlags) excusesCrashOfOld(c *cobra.Command, log *reports.Log)
 	}
 
 	cli.Notifier(c)("the old build: " + f.target.Hide(log.Stop.Reason))
-	f.crashes.ofOld = append(f.crashes.ofOld, log.Stop.Reason)
-	return len(f.crashes.ofOld) < mostCrashes
+	f.crashes.Old = append(f.crashes.Old, log.Stop.Reason)
+	return f.crashes.MayTestOldAgain()
 }
 
-// excusesCrashOfNew reports whether the main run has lost its server, and may begin again. A run without a crash clears nothing,
-// so the old build must have crashed as often. If that has not happened yet, the old build gets the same load now.
+// excusesCrashOfNew reports whether the main run has lost its server, and may begin again. If the old build has not yet
+// crashed as often, it gets the same load now.
 func (f *conformanceFlags) excusesCrashOfNew(c *cobra.Command, o conformance.Options, log *reports.Log) bool {
 	// On data that the crash has left, the old build could crash too.
 	if !hasLostServer(log) || f.old == nil || !f.old.StartsEmpty() || !f.tested.StartsEmpty() {
@@ -99,17 +97,13 @@ func (f *conformanceFlags) excusesCrashOfNew(c *cobra.Command, o conformance.Opt
 	}
 
 	cli.Notifier(c)("the tested build: " + f.target.Hide(log.Stop.Reason))
-	f.crashes.ofNew = append(f.crashes.ofNew, log.Stop.Reason)
-	if len(f.crashes.ofNew) == mostCrashes {
-		return false
-	}
-
-	if len(f.crashes.ofOld) < len(f.crashes.ofNew) {
+	f.crashes.New = append(f.crashes.New, log.Stop.Reason)
+	if f.crashes.NeedsControl() {
 		cli.Notifier(c)("giving the old build the same load, to see whether it crashes too; that can take a quarter of an hour")
 		o.Header = log.Header
 		f.crashes.addControl(conformance.RunControl(c.Context(), o, *log.Stop))
 	}
-	return len(f.crashes.ofOld) >= len(f.crashes.ofNew)
+	return f.crashes.AreKnown()
 }
 
 func (c *crashes) addControl(control conformance.Control, err error) {
@@ -121,26 +115,26 @@ func (c *crashes) addControl(control conformance.Control, err error) {
 	case control.Crash == "":
 		c.control = warning(fmt.Sprintf("The old build has not crashed under the same load (runs: %d).", control.Runs))
 	default:
-		c.ofOld = append(c.ofOld, control.Crash)
+		c.Old = append(c.Old, control.Crash)
 	}
 }
 
 // ofEarlierRuns returns a warning for the next run, if a build has crashed.
 func (c *crashes) ofEarlierRuns() []reports.Statement {
-	if len(c.ofOld) == 0 {
+	if len(c.Old) == 0 {
 		return nil
 	}
 
 	var details []string
-	for _, reason := range c.ofOld {
+	for _, reason := range c.Old {
 		details = append(details, "the old build: "+reason)
 	}
-	for _, reason := range c.ofNew {
+	for _, reason := range c.New {
 		details = append(details, "the tested build: "+reason)
 	}
 
 	const format = "Runs before this one have ended with a crash or a hang: %d of the old build, and %d of the tested build."
-	return warning(fmt.Sprintf(format, len(c.ofOld), len(c.ofNew)), details...)
+	return warning(fmt.Sprintf(format, len(c.Old), len(c.New)), details...)
 }
 
 func warning(text string, details ...string) []reports.Statement {

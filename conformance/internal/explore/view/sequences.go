@@ -69,6 +69,12 @@ func Sequences(found, expected []View, isWrite func(step int) bool) (differences
 	return differences, len(found)
 }
 
+// Agree reports whether two answers have the same outcome, the same entries, and the same values of a property.
+func Agree(a, b View, property string) bool {
+	matters := func(d Difference) bool { return slices.Contains([]string{Outcome, Entries, property}, d.Property) }
+	return !slices.ContainsFunc(slices.Concat(differing(a, b), differing(b, a)), matters)
+}
+
 // differing returns a difference for each property. Another outcome or other entries explain all further differences.
 func differing(found, expected View) (all []Difference) {
 	onlyFound, onlyExpected := map[string][]string{}, map[string][]string{}
