@@ -46,7 +46,20 @@ func (e Evidence) isClearlyWorse() bool {
 	if isOnlyOnNew && (isSteady || e.chanceOfRace() <= limit) {
 		return true
 	}
-	return chanceOfExcess(e.New, e.Control) <= limit
+	return chanceOfExcess(e.New, e.Control) <= limit && e.New.Share() >= e.reachOfLoad()
+}
+
+// reachOfLoad returns the rate up to which another load of the machine can explain the counts of the tested build.
+//
+// The rate of a race is no constant. An unchanged gonacos loses a push in 73 % of its attempts on a busy machine, and in all of them on
+// a quiet one. An old build runs under the same load as the tested build, but stored counts do not. Severe findings get no such room.
+func (e Evidence) reachOfLoad() float64 {
+	const factor = 2
+
+	if !e.IsStoredRace || e.Severity != Ordinary {
+		return 0
+	}
+	return factor * e.Control.Share()
 }
 
 // isAboutAsOften reports whether the counts rule out the smallest increase, with a confidence of 99 %.
@@ -57,13 +70,13 @@ func (e Evidence) isAboutAsOften() bool {
 	}
 
 	highestIncrease := e.New.Share() - e.Control.Share() + 2.33*math.Sqrt(variance(e.New)+variance(e.Control))
-	return isAlways(e.Control) || highestIncrease < smallestIncrease
+	return isAlways(e.Control) || highestIncrease < smallestIncrease || e.reachOfLoad() > 1
 }
 
 // isProbablyWorse is for counts that further repetitions would have decided.
 func (e Evidence) isProbablyWorse() bool {
 	hadAllRounds := e.New.Of >= Attempts[len(Attempts)-1] || e.New.Of >= 2*e.Control.Of
-	return !hadAllRounds && chanceOfExcess(e.New, e.Control) <= 0.03
+	return !hadAllRounds && chanceOfExcess(e.New, e.Control) <= 0.03 && e.New.Share() >= e.reachOfLoad()
 }
 
 // isProbablyNoRace holds for two sightings in two attempts, which is all that the slowest checks get.

@@ -21,6 +21,8 @@ type Evidence struct {
 	Severity Severity
 	// New has the repetitions on the tested build. Control has those on the old build, or the attempts that a file rests on.
 	New, Control reports.Frequency
+	// IsStoredRace is true if the control is the rate of this very race in an earlier run, and so under another load of the machine.
+	IsStoredRace bool
 	// IsHarmKnown is true if the control has ever shown the same loss or open access, also outside these counts.
 	IsHarmKnown bool
 	// RaceLimit is the highest rate of a race that the control can have missed. Zero stands for UsualRaceLimit.

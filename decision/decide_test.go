@@ -43,6 +43,12 @@ func TestWhatTheCountsProve(t *testing.T) {
 		"a known loss only on the new one": {Evidence{Severity: Loss, IsHarmKnown: true, New: in(2, 24), Control: in(0, 24)}, Open, severe},
 		"open access once":                 {Evidence{Severity: OpenAccess, New: in(0, 248), Control: in(0, 248)}, Open, severe},
 
+		"a stored race under another load":   {Evidence{IsStoredRace: true, New: in(24, 24), Control: in(84, 115)}, known, known},
+		"the same counts with the old build": {Evidence{New: in(24, 24), Control: in(84, 115)}, failed, failed},
+		"a stored race that has doubled":     {Evidence{IsStoredRace: true, New: in(50, 56), Control: in(46, 115)}, failed, failed},
+		"a stored race that has not doubled": {Evidence{IsStoredRace: true, New: in(84, 120), Control: in(46, 115)}, Open, known},
+		"a stored loss that has grown":       {Evidence{IsStoredRace: true, Severity: Loss, IsHarmKnown: true, New: in(24, 24), Control: in(84, 115)}, failed, failed},
+
 		"an unsteady answer that varies":    {Evidence{MustBeSteady: true, New: in(7, 8), Control: in(0, 2)}, known, known},
 		"an unsteady answer that is steady": {Evidence{MustBeSteady: true, New: in(8, 8), Control: in(0, 2)}, Open, failed},
 	} {

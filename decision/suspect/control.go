@@ -24,6 +24,7 @@ func (l *List) evidenceOf(s *suspect) decision.Evidence {
 		return e
 	}
 
+	e.IsStoredRace = s.isKnownRace
 	e.MustBeSteady = s.attempts.MayVary || s.kind == failedRaces || s.kind == goneFailure
 	if s.kind == changedAnswer {
 		e.RaceLimit = raceLimitOfAnswers
