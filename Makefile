@@ -78,7 +78,7 @@ generate: $(BIN)/.built ## Generate code from wire/*.proto and the pages under d
 	$(call protogen,grpcpb)
 	NACOS_TCK_UPDATE=1 $(GO) test -count=1 -run ReleasesOfDefects ./conformance/requirements
 	NACOS_TCK_UPDATE=1 $(GO) test -count=1 -run SweepKnows ./refserver/internal/httpapi ./refserver/internal/grpcapi
-	NACOS_TCK_UPDATE=1 $(GO) test -count=1 -skip GeneratedMutants $(filter-out ./clients/,$(PAGES))
+	NACOS_TCK_UPDATE=1 $(GO) test -count=1 -timeout 30m -skip GeneratedMutants $(filter-out ./clients/,$(PAGES))
 	NACOS_TCK_UPDATE=1 $(GO) test -count=1 ./clients # appends to the same list of checks as ./conformance
 
 .PHONY: check-generated

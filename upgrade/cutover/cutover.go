@@ -33,6 +33,8 @@ type Clusters struct {
 	RandomPasswords map[string]string
 	// Unlisted has what was counted in the database of the old cluster.
 	Unlisted Counts
+	// UnlistedNames names those items by their kind, if embedded storage shows them.
+	UnlistedNames map[string][]string
 	// HasMoved reports whether the user has kept a persistent instance that only the new cluster has.
 	HasMoved   func(snapshot.Key) bool
 	Identities Identities

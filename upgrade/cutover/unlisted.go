@@ -11,6 +11,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/fixtures/launch/mysql"
 	"github.com/nacos-tck/nacos-tck/fixtures/members"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/upgrade/snapshot"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -24,16 +25,23 @@ type Counts map[string]int
 
 func countingStatement(kind snapshot.UnlistedKind) string { return "SELECT COUNT(*) FROM " + kind.Rows }
 
-// CountInEmbeddedStorage asks a node of the old cluster to count. Most releases since 2.4 refuse that.
-func CountInEmbeddedStorage(ctx context.Context, old snapshot.Snapshot, node wire.HTTPOptions) Counts {
+// CountInEmbeddedStorage asks a node of the old cluster to count, and for the names of what it has counted. Most releases since 2.4
+// refuse that.
+func CountInEmbeddedStorage(ctx context.Context, old snapshot.Snapshot, node wire.HTTPOptions) (counts Counts, names map[string][]string) {
 	version := api.V1
 	if snapshot.IsNacos(old.Version()) && !snapshot.IsBefore(old.Version(), "3.0.0") {
 		version = api.V3
 	}
 
-	counts := Counts{}
+	query := func(statement string) []any {
+		rows, _ := members.Ask(ctx, node, version.QueryDatabase(statement)).JSON()["data"].([]any)
+		return rows
+	}
+
+	counts = Counts{}
+	names = map[string][]string{}
 	for _, kind := range old.UnlistedKinds() {
-		rows, _ := members.Ask(ctx, node, version.QueryDatabase(countingStatement(kind))).JSON()["data"].([]any)
+		rows := query(countingStatement(kind))
 		if len(rows) != 1 {
 			continue
 		}
@@ -42,9 +50,28 @@ func CountInEmbeddedStorage(ctx context.Context, old snapshot.Snapshot, node wir
 		if count, isNumber := row["1"].(float64); isNumber { // Derby numbers the columns without a name
 			counts[kind.Name] = int(count)
 		}
+
+		table, _, _ := strings.Cut(kind.Rows, " ")
+		if column, isNamed := variantColumns[table]; isNamed && counts[kind.Name] > 0 {
+			for _, row := range query("SELECT data_id, group_id, tenant_id, " + column + " AS variant FROM " + kind.Rows) {
+				names[kind.Name] = append(names[kind.Name], nameOfVariant(row))
+			}
+		}
 	}
 
-	return counts
+	return counts, names
+}
+
+// variantColumns has the column that tells the releases of one configuration apart, for each table that has such releases.
+var variantColumns = map[string]string{"config_info_tag": "tag_id", "config_info_gray": "gray_name", "config_info_beta": "'beta'"}
+
+func nameOfVariant(row any) string {
+	fields, _ := row.(map[string]any)
+	text := func(column string) string {
+		value, _ := fields[column].(string)
+		return value
+	}
+	return fmt.Sprintf("%q of %q in the group %q of the namespace %q", text("VARIANT"), text("DATA_ID"), text("GROUP_ID"), cmp.Or(text("TENANT_ID"), "public"))
 }
 
 // CountInDatabase counts in the external database of the old cluster. It refuses another database.
@@ -94,6 +121,8 @@ func checkDatabase(ctx context.Context, old snapshot.Snapshot, database *mysql.E
 
 // unlisted returns a finding for each kind of which the old cluster has some, or may have some.
 func (c Clusters) unlisted() (all []finding) {
+	const mostNames = 20
+
 	counts := maps.Collect(maps.All(c.Unlisted))
 	names := []string{snapshot.AIRegistry} // before 3.2, the registry has no tables, and all its items are listed
 	counts[snapshot.AIRegistry] += c.Old.WithoutAIRegistry(nil).About().AIRegistry
@@ -107,7 +136,11 @@ func (c Clusters) unlisted() (all []finding) {
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
 		switch {
 		case counts[name] > 0:
-			all = append(all, finding{kind: name, cause: unlistedData, text: fmt.Sprintf("%s: not copied; the old cluster has %d", name, counts[name])})
+			text := fmt.Sprintf("%s: not copied; the old cluster has %d", name, counts[name])
+			if items := c.UnlistedNames[name]; len(items) > 0 {
+				text += ": " + plaintext.List(items, "; ", mostNames)
+			}
+			all = append(all, finding{kind: name, cause: unlistedData, text: text})
 		case !isCounted[name]:
 			all = append(all, finding{kind: name, cause: uncountedData, text: name + ": not copied, and no API shows whether the old cluster has some"})
 		}

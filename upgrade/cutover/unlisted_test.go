@@ -1,12 +1,17 @@
 package cutover
 
 import (
+	"cmp"
 	"database/sql"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/launch/mysql"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -56,4 +61,25 @@ func TestAnAIRegistryIsNotCopied(t *testing.T) {
 	clusters.Old.Seed.Snapshot.Nodes[0].Version = "3.0.3"
 
 	g.Expect(Decide(clusters).Differences).To(ConsistOf("the AI registry: not copied; the old cluster has 1"))
+}
+
+// The rows are as Nacos 1.4.8 gives them.
+func TestEmbeddedStorageNamesTheReleasesForATag(t *testing.T) {
+	g := NewWithT(t)
+	derby := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		rows := map[string]string{
+			"SELECT COUNT(*) FROM config_info_tag":                                        `{"1":1}`,
+			"SELECT data_id, group_id, tenant_id, tag_id AS variant FROM config_info_tag": `{"DATA_ID":"a","GROUP_ID":"G","TENANT_ID":"","VARIANT":"canary"}`,
+		}
+		fmt.Fprintf(w, `{"code":200,"data":[%s]}`, cmp.Or(rows[r.FormValue("sql")], `{"1":0}`))
+	}))
+	defer derby.Close()
+
+	clusters := clustersOf(g, "", "")
+	clusters.Old.Seed.Snapshot.Nodes[0].Version = "1.4.8"
+	node := fixtures.Target{HTTP: derby.Listener.Addr().String(), ContextPath: "/nacos"}
+	clusters.Unlisted, clusters.UnlistedNames = CountInEmbeddedStorage(t.Context(), clusters.Old, node.HTTPOptions())
+
+	g.Expect(Decide(clusters).Differences).To(ConsistOf(
+		`tag variants: not copied; the old cluster has 1: "canary" of "a" in the group "G" of the namespace "public"`))
 }

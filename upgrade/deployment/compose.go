@@ -33,6 +33,9 @@ type project struct {
 	Services         map[string]service
 	Configs, Secrets map[string]struct{ File, Content string }
 
+	// keys has each service with all its keys.
+	keys map[string]map[string]any
+
 	file, dir string
 	variables map[string]string
 	// hasUnreadVariables is true for a file .env that exists, and could not be read.
@@ -67,7 +70,10 @@ type service struct {
 		Target, Published, Protocol any
 		HostIP                      string `json:"host_ip"`
 	}
-	Volumes, Configs, Secrets []struct{ Type, Source, Target string }
+	Volumes, Configs, Secrets []struct {
+		Type, Source, Target string
+		IsReadOnly           any `json:"read_only"`
+	}
 
 	User        any
 	IsReadOnly  any `json:"read_only"`
@@ -226,7 +232,8 @@ func (p *project) servers(path string, files []types.ConfigFile) ([]*Node, error
 		}
 
 		profiles := p.Services[name].Profiles
-		if len(profiles) == 0 || slices.ContainsFunc(profiles, func(each string) bool { return slices.Contains(chosen, each) }) {
+		isChosen := func(profile string) bool { return slices.Contains(chosen, profile) || slices.Contains(chosen, "*") }
+		if len(profiles) == 0 || slices.ContainsFunc(profiles, isChosen) {
 			active = append(active, n)
 		} else {
 			inactive = append(inactive, n)
@@ -266,7 +273,7 @@ func (p *project) index() {
 func (s service) commandLine() string {
 	entrypoint := textOf(s.Entrypoint)
 	if s.Entrypoint == nil || onlyImageScript.MatchString(entrypoint) {
-		return ""
+		return entrypoint
 	}
 	return strings.TrimSpace(entrypoint + " " + textOf(s.Command))
 }
@@ -314,7 +321,11 @@ func (p *project) load(files []types.ConfigFile) (err error) {
 	if err != nil {
 		return err
 	}
-	return json.Unmarshal(encoded, p)
+
+	var whole struct{ Services map[string]map[string]any }
+	err = cmp.Or(json.Unmarshal(encoded, p), json.Unmarshal(encoded, &whole))
+	p.keys = whole.Services
+	return err
 }
 
 // castPort keeps the known numbers of a port that the library cannot parse.
@@ -415,6 +426,9 @@ func (p *project) container(name string) *Node {
 	n.runCommand(s.commandLine())
 	n.Probes = p.healthCheck(n)
 	s.addRestrictions(n)
+	n.addUnknownKeys(p.keys[name])
+	n.keepsName = p.keys[name]["hostname"] != nil || s.NetworkMode == "host"
+	n.keepsIP = strings.Contains(textOf(p.keys[name]["networks"]), "ipv4_address") || s.NetworkMode == "host"
 
 	var shared []volume
 	for _, from := range s.VolumesFrom {
@@ -442,6 +456,7 @@ func (p *project) container(name string) *Node {
 func (p *project) volumes(s service) (all []volume) {
 	for _, each := range s.Volumes {
 		v := volume{source: "the volume " + printable(cmp.Or(each.Source, each.Target)), target: each.Target, isLasting: each.Type != "tmpfs"}
+		v.isReadOnly = textOf(each.IsReadOnly) == "true"
 		if filepath.IsAbs(each.Source) {
 			v.source = "the mount of " + p.relative(each.Source)
 			v.hostPath = each.Source

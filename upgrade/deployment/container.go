@@ -82,6 +82,7 @@ type volume struct {
 	hostPath            string
 	files               map[string]string
 	isLasting, isSecret bool
+	isReadOnly          bool
 	// isCopy is true for a COPY of a Dockerfile.
 	isCopy bool
 	// shortPath is hostPath as the user has written it.
@@ -164,6 +165,7 @@ func (n *Node) mount(volumes []volume) {
 // copyFiles adds the files of a volume, and hides no other files.
 func (n *Node) copyFiles(v volume) {
 	n.hide(v)
+	n.doubtVolume(v)
 
 	for _, name := range v.names() {
 		rest, _ := v.below(name)
@@ -204,14 +206,22 @@ func (n *Node) addHostFile(name, hostPath, source string) {
 	_ = n.AddFile(name, text) // a wrong file becomes an unknown source
 }
 
+const shell = `(/bin/|/usr/bin/)?(ba)?sh`
+
 var (
-	onlyImageScript = regexp.MustCompile(`^(\S*sh\s+(-c\s+)?)?(exec\s+)?\S*docker-startup\.sh\s*$`)
+	onlyImageScript = regexp.MustCompile(`^(` + shell + `\s+-c\s+)?(exec\s+)?(` + shell + `\s+)?(\./|/home/nacos/)?bin/docker-startup\.sh\s*$`)
+	scriptWithSh    = regexp.MustCompile(`(^|[\s/])sh\s+\S*docker-startup\.sh`)
 	shellAssignment = regexp.MustCompile(`(?:^|[\s;&])([A-Z][A-Z\d_]*)=`)
 )
 
 // runCommand records a command in place of the image's script. It is not interpreted, so what it can set becomes unknown.
 func (n *Node) runCommand(command string) {
-	if strings.TrimSpace(command) == "" || onlyImageScript.MatchString(command) {
+	if strings.TrimSpace(command) == "" {
+		return
+	}
+
+	n.runsScriptWithSh = scriptWithSh.MatchString(command)
+	if onlyImageScript.MatchString(command) {
 		return
 	}
 
@@ -223,6 +233,20 @@ func (n *Node) runCommand(command string) {
 	for _, found := range shellAssignment.FindAllStringSubmatch(command, -1) {
 		n.Variables[found[1]] = Variable{Text: unknown(source)}
 	}
+}
+
+// MayChangeAddress reports whether a new container can get another address than the one under which Raft has stored its data.
+func (s *Server) MayChangeAddress() bool {
+	isFixed := func(v Value) bool { return v.Text != "" && !v.IsPartial }
+	usesName := s.Variable("PREFER_HOST_MODE").Text == "hostname" || isTrue(s.Value("nacos.inetutils.prefer-hostname-over-ip"))
+
+	switch {
+	case !s.Node.IsDefined() || isFixed(s.Variable("NACOS_SERVER_IP")) || isFixed(s.Value("nacos.server.ip", "nacos.inetutils.ip-address")):
+		return false
+	case usesName:
+		return !s.Node.keepsName
+	}
+	return !s.Node.keepsIP
 }
 
 // Complete fills the gaps in the definition of a container. The new image supplies the files and variables that the definition does

@@ -48,7 +48,10 @@ func (p *project) readDockerfile(n *Node, b build) {
 			continue
 		}
 
-		switch strings.ToUpper(found[1]) {
+		name := strings.ToUpper(found[1])
+		stage.doubtIf(!slices.Contains(instructions, name), name+" in the Dockerfile")
+
+		switch name {
 		case "FROM":
 			stage = newContainer(n.Name, words[0])
 			folder = imageHome
@@ -74,10 +77,13 @@ func (p *project) readDockerfile(n *Node, b build) {
 	}
 
 	if officialImage.MatchString(stage.Image) {
+		stage.doubtFolder(folder)
 		*n = *stage
 		n.IsBuilt = true
 		return
 	}
+	n.HasOwnStart = true
+	n.moreVariables = append(n.moreVariables, "the image of "+n.Name)
 	n.addUnknownFile(MainFile, "the image of "+n.Name)
 	n.addStartOptions(strings.ReplaceAll(jsonList.Replace(text), `"`, ""))
 }

@@ -63,6 +63,9 @@ func (s *Server) findFacts() Facts {
 	f := Facts{Mode: s.findMode(), Authentication: s.meaningOf("nacos.core.auth.enabled")}
 	f.Authentication.Value = map[string]string{"true": On, "false": Off}[f.Authentication.Value]
 	f.Storage = s.findStorage(f.Mode)
+	if s.Node.HasOwnStart && s.Node.Storage == "" { // such a start need not use the properties and the script of the official image
+		f.Storage.DependsOn = cmp.Or(f.Storage.DependsOn, s.Node.variablesDoubt())
+	}
 	f.Port = s.meaningOf("server.port", "nacos.server.main.port") // in Nacos 3, the second is the default of the first
 	f.Members = s.findMembers(f)
 	return f

@@ -125,14 +125,21 @@ var (
 
 // readStartScripts reads what operators usually change in the start script, and the units of systemd in the folder.
 func (n *Node) readStartScripts(dir string) {
-	for _, name := range append([]string{startScript}, n.OtherFiles...) {
-		if name != startScript && filepath.Ext(name) != ".service" {
-			continue
+	script, _ := readText(filepath.Join(dir, startScript), spring.MaxFile) // a copy of the folder may lack the script
+	n.addStartOptions(script)
+
+	n.OtherFiles = slices.DeleteFunc(n.OtherFiles, func(name string) bool {
+		if !isUnit(name) {
+			return false
 		}
 
-		text, _ := readText(filepath.Join(dir, name), spring.MaxFile) // a copy of the folder may lack the script
-		n.addStartOptions(text)
-	}
+		text, _ := readText(filepath.Join(dir, name), spring.MaxFile) // the file then counts as not read
+		startsServer := strings.Contains(text, "startup.sh") || strings.Contains(text, "nacos-server.jar")
+		if startsServer {
+			n.addUnit(name, text)
+		}
+		return startsServer
+	})
 }
 
 func (n *Node) addStartOptions(script string) {

@@ -12,41 +12,19 @@ import (
 const (
 	imagesWithJava17    upgradefacts.Releases = "3.0.0.."
 	imagesWithCMS       upgradefacts.Releases = "1.4.6..1.4.8 2.2.3..2.5"
+	imagesOnUbuntu      upgradefacts.Releases = "3.2.0.."
 	imagesWithUsualHeap upgradefacts.Releases = "1.4.3..1.4.8 2.0.3.."
 	usualHeap                                 = "1g"
 )
 
 var (
-	// removedOption matches the usual options of Java 8 with which Java 17 does not start.
-	removedOption = regexp.MustCompile(`^-XX:[+-]?(UseConcMarkSweepGC|UseParNewGC|(Use)?CMS\w+|(Max)?PermSize|PrintGC(Date|Time)Stamps|` +
-		`UseGCLogFileRotation|NumberOfGCLogFiles|GCLogFileSize|PrintHeapAtGC|PrintTenuringDistribution|UseCGroupMemoryLimitForHeap)\b`)
-	otherCollector = regexp.MustCompile(`^-XX:\+Use(G1|Parallel|ParallelOld|Serial)GC$`)
-	heapSize       = regexp.MustCompile(`^(\d{1,12})([kmg]?)$`)
+	heapSize = regexp.MustCompile(`^(\d{1,12})([kmg]?)$`)
+	// startSize matches a size with which Java can begin, and limitSize a limit that leaves room for Nacos.
+	startSize = regexp.MustCompile(`^([1-9]\d[mM]|` + largeSize + `)$`)
+	limitSize = regexp.MustCompile(`^` + largeSize + `$`)
 	// wrongSize matches a fraction, a unit of Kubernetes or Compose, and quotes that have become a part of the value.
 	wrongSize = regexp.MustCompile(`(?i)^(\d+\.\d+[kmg]?|[\d.]+[kmg](i|b|ib)|["']\d+[kmg]["'])$`)
 )
-
-// RefusedOptions returns the options in a variable with which the Java of the image does not start, without their values.
-func (s *Server) RefusedOptions(variable string) (refused []string) {
-	words := strings.Fields(s.Node.Variables[variable].Text)
-
-	var pattern *regexp.Regexp
-	switch {
-	case imagesWithJava17.Contain(s.Version) && !slices.Contains(words, "-XX:+IgnoreUnrecognizedVMOptions"):
-		pattern = removedOption
-	case imagesWithCMS.Contain(s.Version):
-		pattern = otherCollector
-	default:
-		return nil
-	}
-
-	for _, word := range words {
-		if option := pattern.FindString(word); option != "" {
-			refused = append(refused, option)
-		}
-	}
-	return refused
-}
 
 // RefusedSizes returns the variables with a size that Java does not take. The script passes the sizes of the metaspace only in a cluster.
 func (s *Server) RefusedSizes() (refused []string) {
@@ -67,6 +45,23 @@ func (s *Server) RefusedSizes() (refused []string) {
 		}
 	}
 	return refused
+}
+
+// unknownSizes names the variables of the image with a size that is neither refused nor known to be enough.
+func (s *Server) unknownSizes() (parts []string) {
+	for _, name := range []string{"JVM_XMS", "JVM_XMX", "JVM_XMN", "JVM_MS", "JVM_MMS"} {
+		enough := startSize
+		if name == "JVM_XMX" || name == "JVM_MMS" {
+			enough = limitSize
+		}
+
+		v, isSet := s.Node.Variables[name]
+		isRead := s.Node.IsContainer && (strings.HasPrefix(name, "JVM_X") || !s.Facts.Mode.Is(Standalone))
+		if isSet && isRead && v.Text != "" && !enough.MatchString(v.Text) && !slices.Contains(s.RefusedSizes(), name) {
+			parts = append(parts, "the size in "+name)
+		}
+	}
+	return parts
 }
 
 // HasTooLargeInitialHeap reports whether JVM_XMS is above JVM_XMX. That happens if the user lowers only the maximum.

@@ -1,10 +1,16 @@
 package deployment
 
 import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 // serverWith returns a container with some variables, given as NAME=VALUE.
@@ -92,4 +98,34 @@ func TestWhatCanStopAContainer(t *testing.T) {
 	} {
 		NewWithT(t).Expect(strings.Join(firstNode(t, row.files...).At("2.5.1").Restrictions(), ", ")).To(Equal(row.restriction), "%v", row.files)
 	}
+}
+
+// TestTheJavaOfThisMachineAgreesWithTheOptions tries an option of each group in the table.
+func TestTheJavaOfThisMachineAgreesWithTheOptions(t *testing.T) {
+	testenv.Long(t)
+	java := testenv.Program(t, "java")
+	version, _ := exec.CommandContext(t.Context(), java, "-version").CombinedOutput() // a Java that fails names no version
+	if !regexp.MustCompile(`version "(1[7-9]|2\d)`).Match(version) {
+		testenv.Missing(t, "Java 17 or later")
+	}
+
+	for option := range strings.FieldsSeq(`-XX:+UseParallelOldGC -XX:+CMSScavengeBeforeRemark -XX:+PrintGCCause -XX:+UseGCLogFileRotation
+		-XX:MaxPermSize=64m -Djava.ext.dirs=/a -d64 --add-opens=java.base/java.io=ALL-UNNAMED -Xlog:gc -Xss256k -XX:MaxRAMPercentage=75.0
+		-XX:MaxTenuringThreshold=15 -XX:-DisableExplicitGC -XX:+PrintGCDetails -noverify`) {
+		s := serverWith("3.0.3", "JAVA_OPT="+option)
+		starts := exec.CommandContext(t.Context(), java, option, "-version").Run() == nil
+
+		NewWithT(t).Expect(s.unknownOptions()).To(BeEmpty())
+		NewWithT(t).Expect(len(s.RefusedOptions("JAVA_OPT")) == 0).To(Equal(starts), option)
+	}
+}
+
+func TestAllProfilesOfComposeCanBeActive(t *testing.T) {
+	const services = "services: {a: {image: nacos-server}, b: {image: nacos-server, profiles: [more]}}"
+	dir := t.TempDir()
+	g := NewWithT(t)
+	g.Expect(os.WriteFile(filepath.Join(dir, "compose.yaml"), []byte(services), 0o644)).To(Succeed())
+	g.Expect(os.WriteFile(filepath.Join(dir, ".env"), []byte("COMPOSE_PROFILES=*"), 0o644)).To(Succeed())
+
+	g.Expect(Read(dir)).To(HaveLen(2))
 }

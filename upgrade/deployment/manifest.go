@@ -50,6 +50,8 @@ type object struct {
 	StrategicPatches []any `yaml:"patchesStrategicMerge"`
 
 	file string
+	// source is the tree of the object, with all its keys.
+	source *yaml.Node
 }
 
 type servicePort struct {
@@ -124,7 +126,7 @@ func parseObjects(path, text string) (all objects, err error) {
 			continue
 		}
 
-		o := &object{file: filepath.Base(path)}
+		o := &object{file: filepath.Base(path), source: document}
 		if decodeErr := document.Decode(o); decodeErr == nil {
 			all = append(all, o)
 		} else if len(objects{o}.nodes()) > 0 { // any other object counts as missing
@@ -140,6 +142,7 @@ func parseObjects(path, text string) (all objects, err error) {
 
 // field returns an empty node if a mapping lacks the key.
 func field(mapping *yaml.Node, key string) *yaml.Node {
+	mapping = cmp.Or(mapping.Alias, mapping)
 	for pair := range slices.Chunk(mapping.Content, 2) {
 		if mapping.Kind == yaml.MappingNode && pair[0].Value == key {
 			return pair[1]

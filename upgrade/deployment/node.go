@@ -68,6 +68,13 @@ type Node struct {
 	// restrictions and memoryLimit are from the definition of a container. The limit is in bytes, or 0.
 	restrictions []string
 	memoryLimit  float64
+	// unknownParts can stop the server in ways that the model does not know.
+	unknownParts     []string
+	runsScriptWithSh bool
+	// java is the version of Java outside a container, or 0.
+	java int
+	// keepsName and keepsIP say whether a new container has the host name and the IP address of the old one.
+	keepsName, keepsIP bool
 	// members is the text of membersFile.
 	members       string
 	hasPeerFinder bool

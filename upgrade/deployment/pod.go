@@ -18,6 +18,7 @@ type podSpec struct {
 	InitContainers     []podContainer `yaml:"initContainers"`
 	EnableServiceLinks *bool          `yaml:"enableServiceLinks"`
 	HostNetwork        bool           `yaml:"hostNetwork"`
+	Hostname           string
 	Volumes            []podVolume
 	Security           securityContext `yaml:"securityContext"`
 }
@@ -48,9 +49,10 @@ type podContainer struct {
 		Secret    *reference `yaml:"secretRef"`
 	} `yaml:"envFrom"`
 	Mounts []struct {
-		Name    string
-		Path    string `yaml:"mountPath"`
-		SubPath string `yaml:"subPath"`
+		Name       string
+		Path       string `yaml:"mountPath"`
+		SubPath    string `yaml:"subPath"`
+		IsReadOnly string `yaml:"readOnly"`
 	} `yaml:"volumeMounts"`
 	Ports []struct {
 		Name          string
@@ -125,16 +127,20 @@ func (p pod) container(c podContainer) *Node {
 
 	var volumes []volume
 	for _, m := range c.Mounts {
-		volumes = append(volumes, p.volume(m.Name, m.Path, m.SubPath))
+		v := p.volume(m.Name, m.Path, m.SubPath)
+		v.isReadOnly = m.IsReadOnly == "true" || v.files != nil
+		volumes = append(volumes, v)
 	}
 	n.mount(volumes)
 	n.Probes = c.probes(n)
 	p.addRestrictions(n, c)
+	p.addUnknownParts(n, c)
+	n.keepsName = p.workload.Kind == "StatefulSet" || p.workload.Kind == "Pod" || p.spec.Hostname != ""
 	if p.running == nil { // otherwise the files of the running pod, which come later, can name any variable
 		n.dropUnusedLinks()
 	}
 
-	n.hasPeerFinder = slices.ContainsFunc(p.spec.InitContainers, func(each podContainer) bool { return strings.Contains(each.Image, "peer-finder") })
+	n.hasPeerFinder = slices.ContainsFunc(p.spec.InitContainers, isPeerFinder)
 	if slices.ContainsFunc(p.objects, func(o *object) bool { return len(o.Patches)+len(o.StrategicPatches) > 0 }) {
 		n.moreVariables = append(n.moreVariables, "the patches of Kustomize")
 	}

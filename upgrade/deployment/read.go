@@ -18,7 +18,7 @@ import (
 )
 
 const (
-	expectedHome = "expected the directory of a Nacos server, or a Compose file, a Kubernetes manifest or a file of variables for it"
+	expectedHome = "expected the directory of a Nacos server, or its unit of systemd, a Compose file, a Kubernetes manifest or a file of variables for it"
 	// maxDefinition limits a Compose file or a manifest.
 	maxDefinition = 8 * inputfile.MiB
 )
@@ -29,6 +29,8 @@ func Read(path string) ([]*Node, error) {
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("%s: %w", expectedHome, err)
+	case isUnit(path) && !info.IsDir():
+		return readUnit(path, "")
 	case !info.IsDir():
 		return readFile(path)
 	}
@@ -54,9 +56,14 @@ func Read(path string) ([]*Node, error) {
 }
 
 // ReadAll is Read for one path. It merges several Compose files as Compose does, and applies several manifests one after the other.
+// It also takes a folder with its unit of systemd.
 func ReadAll(paths []string) (nodes []*Node, err error) {
 	if len(paths) == 1 {
 		return Read(paths[0])
+	}
+
+	if at := slices.IndexFunc(paths, isUnit); at >= 0 && len(paths) == 2 {
+		return readUnit(paths[at], paths[1-at])
 	}
 
 	const expected = "expected only Compose files or only manifests to merge"

@@ -27,6 +27,8 @@ type cause struct {
 	name     string
 	evidence string
 	edits    []Edit
+	// isRenamed is true if the user has the missing value under its earlier name.
+	isRenamed bool
 	// failsLater is true for a cause that lets the server start, although other causes of its rule do not.
 	failsLater bool
 }
@@ -41,7 +43,7 @@ var finders = map[string]finder{
 
 	schemaProbe: incompleteSchema, "unpublished ports": unpublishedPorts, "failing probes": failingProbes,
 	"missing file": missingFile, "mounted jar": mountedJar, "old Derby schema": oldDerbySchema, "ignored file": ignoredFile,
-	"refused sizes":    refusedSizes,
+	"refused sizes": refusedSizes, "wrong shell": wrongShell,
 	"unread overrides": unreadOverrides, "Java options": refusedOptions, "heap": tooLargeHeap, "data without a volume": dataWithoutVolume,
 }
 

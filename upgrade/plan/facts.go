@@ -132,6 +132,7 @@ func changedFacts(u transition, _ []string) (truth, string) {
 }
 
 // dataWithoutVolume takes the case: Derby's files are lost at the "removal" of the container or at its "stop", or only those of "Raft".
+// A "cluster" has the data of its Derby in Raft too.
 func dataWithoutVolume(u transition, names []string) []cause {
 	if u.Home == nil {
 		return nil
@@ -141,6 +142,7 @@ func dataWithoutVolume(u transition, names []string) []cause {
 	isLost := truthOf(map[string]bool{
 		"removal": n.LosesData && n.KeepsFilesAtStop,
 		"stop":    n.LosesData && !n.KeepsFilesAtStop,
+		"cluster": n.LosesRaftData,
 		"Raft":    n.LosesRaftData && (!n.LosesData || u.embedded() == no),
 	}[names[0]])
 
@@ -149,6 +151,10 @@ func dataWithoutVolume(u transition, names []string) []cause {
 	c.edits = u.editKey(Add, u.mountsKey(), folder, "- {name: <a persistent volume>, mountPath: "+folder+"}")
 	if n.Definition.Kind == deployment.ComposeService {
 		c.edits = u.editKey(Add, u.mountsKey(), folder, "- <a new folder or volume>:"+folder)
+	}
+
+	if names[0] == "cluster" { // the runbook needs no volume, and a StatefulSet takes no new claim
+		c.edits = nil
 	}
 
 	if doubt := u.volumesDoubt(); doubt != "" {

@@ -59,7 +59,7 @@ func TestASingleServerIsKnownFromItsVariableOrItsSnapshot(t *testing.T) {
 }
 
 func TestTheImageOf3NeedsItsVariables(t *testing.T) {
-	const mounted = "volumes: ['./own.properties:/home/nacos/conf/application.properties']"
+	const mounted = "volumes: ['./own.properties:/home/nacos/conf/application.properties', 'data:/home/nacos/data']"
 	expectPlan(t, withServices(t, mounted+", environment: [EMBEDDED_STORAGE=embedded]"), "2.5.1", "3.0.3", "image-variables", "NACOS_AUTH_TOKEN is not set")
 	expectPlan(t, withServices(t, mounted+", env_file: missing"), "2.5.1", "3.0.3", "", "!No problem was found")
 	expectPlan(t, withServices(t, mounted+", environment: [EMBEDDED_STORAGE=embedded, NACOS_AUTH_TOKEN, NACOS_AUTH_IDENTITY_KEY=a, NACOS_AUTH_IDENTITY_VALUE=b]"),
@@ -75,7 +75,8 @@ func TestPublishedPorts(t *testing.T) {
 		expectPlan(t, withServices(t, "environment: [MODE=standalone], ports: ["+ports+"], "+dataVolume), "1.4.8", "2.0.4", "", phrase)
 	}
 
-	const manifest = "kind: Pod\nmetadata: {labels: {a: b}}\nspec: {containers: [{image: nacos-server, env: [{name: EMBEDDED_STORAGE, value: embedded}]}]}\n---\n" +
+	const manifest = "kind: Pod\nmetadata: {labels: {a: b}}\nspec: {containers: [{image: nacos-server, env: [{name: EMBEDDED_STORAGE, value: embedded}], " +
+		"volumeMounts: [{name: data, mountPath: /home/nacos/data}]}]}\n---\n" +
 		"kind: Service\nmetadata: {name: nacos-console}\nspec: {ports: [{port: 8848}], "
 	for fields, phrase := range map[string]string{"selector: {a: b}": "and not 9848", "selector: {a: c}": fine, "selector: {a: b}, clusterIP: None": fine} {
 		expectPlan(t, withFiles(t, "a.yaml", manifest+fields+"}"), "2.4.3", "2.5.1", "", phrase)
@@ -144,8 +145,6 @@ func TestTheFirstScreenHasWhatMatters(t *testing.T) {
 	g := NewWithT(t)
 	p := NewPlan(withServices(t, "env_file: missing"), mustParse(t, "1.4.8"), mustParse(t, "3.2.2"))
 	p.Findings = nil
-	p.Changes = []Entry{{Text: "a-change"}}
-	p.Defects = []Entry{{Text: "a-defect"}}
 
 	for i := range 30 {
 		id := fmt.Sprint("finding-", i)
@@ -163,6 +162,6 @@ func TestTheFirstScreenHasWhatMatters(t *testing.T) {
 			p.Findings[j].isProven = true
 		}
 		screen := strings.Join(strings.Fields(p.firstScreen(screenLines)), " ")
-		g.Expect(screen).To(MatchRegexp(`the file missing.*Problems: (.*finding-){%d}.*a-change.*a-defect`, i+1))
+		g.Expect(screen).To(MatchRegexp(`the file missing.*Problems: (.*finding-){%d}.*next `, i+1))
 	}
 }

@@ -94,7 +94,7 @@ func TestHealthChecks(t *testing.T) {
 
 func TestProbesOfAPod(t *testing.T) {
 	const pod = "kind: Pod\nspec: {containers: [{image: nacos-server, env: [{name: EMBEDDED_STORAGE, value: embedded}], " +
-		"ports: [{name: web, containerPort: 8848}], %s]}"
+		"volumeMounts: [{name: data, mountPath: /home/nacos/data}], ports: [{name: web, containerPort: 8848}], %s]}"
 
 	for rest, problems := range map[string]string{
 		"startupProbe: {httpGet: {port: web, path: nacos/v2/console/health/readiness}}}": "",

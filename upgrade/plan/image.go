@@ -124,19 +124,47 @@ func unreadOverrides(u transition, _ []string) (all []cause) {
 	return all
 }
 
-// refusedOptions takes the variables with options of Java.
-func refusedOptions(u transition, variables []string) (all []cause) {
-	if !u.isDefined() {
+func refusedOptions(u transition, _ []string) (all []cause) {
+	if u.Home == nil {
 		return nil
 	}
 
-	for _, name := range variables {
+	for _, name := range deployment.OptionVariables {
 		if options := strings.Join(u.after.RefusedOptions(name), " "); options != "" {
-			edits := u.setVariable(name, "<its value without "+options+">")
-			all = append(all, cause{holds: u.hasOfficialStart(), name: name, evidence: name + " has " + options, edits: edits})
+			holds := max(maybe, truthOf(!u.after.Node.HasOwnStart))
+			all = append(all, cause{holds: holds, name: name, evidence: name + " has " + options, edits: u.setVariable(name, "<its value without "+options+">")})
 		}
 	}
 	return all
+}
+
+func wrongShell(u transition, _ []string) []cause {
+	if !u.isDefined() || !u.after.HasWrongShell() {
+		return nil
+	}
+
+	key := "command"
+	if u.after.Node.Definition.Kind == deployment.ComposeService {
+		key = "entrypoint"
+	}
+	return []cause{{
+		holds: u.hasOfficialStart(), name: key, evidence: "the container runs docker-startup.sh with sh",
+		edits: u.editKey(Change, key, key, key+": [bash, bin/docker-startup.sh]"),
+	}}
+}
+
+// oldJava finds a Java before 17.
+func oldJava(u transition, _ []string) (truth, string) {
+	if u.Home == nil || u.after.Java() == 0 {
+		return maybe, "the version of Java is not known"
+	}
+	return truthOf(u.after.Java() < deployment.Java17), fmt.Sprintf("the unit starts Java %d", u.after.Java())
+}
+
+// newAddress finds a container whose Raft files outlast its address.
+func newAddress(u transition, _ []string) (truth, string) {
+	keepsFiles := u.isDefined() && !u.before.Node.LosesRaftData
+	return truthOf(keepsFiles && u.before.MayChangeAddress()), "the definition gives the server no fixed address"
 }
 
 func refusedSizes(u transition, _ []string) (all []cause) {

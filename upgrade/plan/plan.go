@@ -67,6 +67,9 @@ type Plan struct {
 	// They are from the catalogue, which only the command can read.
 	Changes, Defects []Entry
 
+	// Command is the command line of the check, without --runbook. RunbookFile is the runbook to follow, if one has been written.
+	Command, RunbookFile string
+
 	hasHome, takesRunbook bool
 }
 
@@ -148,7 +151,7 @@ func NewPlan(d Deployment, from, to Release) Plan {
 	if from.line() < to.line() {
 		p.Move = moveAdvice
 	}
-	if p.mustMove() {
+	if p.MustMove() {
 		p.Move = embeddedAdvice
 	}
 
@@ -247,8 +250,9 @@ func (p *Plan) addFinding(r rule, u transition, step int) (edits []Edit) {
 		}
 	}
 
+	needsValue := slices.Contains(demandingProbes, r.Probe) && slices.ContainsFunc(causes, func(c cause) bool { return !c.isRenamed })
 	for i := range edits {
-		edits[i].IsAutomatic = r.Runbook && !u.after.Node.IsContainer && !slices.Contains(demandingProbes, r.Probe)
+		edits[i].IsAutomatic = r.Runbook && !u.after.Node.IsContainer && !needsValue
 	}
 	f.hasEdits = len(edits) > 0
 

@@ -196,14 +196,17 @@ func TestThePlanAndTheRehearsalLeaveTheSameRaftLogsBehind(t *testing.T) {
 
 func TestPublishedSecrets(t *testing.T) {
 	const shipped = "SecretKey012345678901234567890123456789012345678901234567890123456789"
-	for _, property := range []string{
-		"nacos.core.auth.default.token.secret.key=" + shipped, secretIs + shipped, "nacos.core.auth.server.identity.value=security",
-	} {
+	for _, property := range []string{secretIs + shipped, "nacos.core.auth.server.identity.value=security"} {
 		name, _, _ := strings.Cut(property, "=")
 		expectPlan(t, withHome(t, login+ready+property), "2.2.3", "2.5.1", "", "a published value is in "+name, "!"+shipped)
 		expectPlan(t, withHome(t, ready+property), "2.2.3", "2.5.1", "", "!published")
 	}
 	expectPlan(t, withHome(t, login+ready), "2.2.3", "2.5.1", "", "!published")
+	expectPlan(t, withHome(t, login+ready+"nacos.core.auth.default.token.secret.key="+shipped), "2.2.3", "2.5.1", "", "!published")
+
+	// The jar of 1.4.8 has the secret, and Nacos 3 uses a secret also without a login for clients.
+	expectPlan(t, withHome(t, login+identity), "1.4.8", "1.4.8", "", "a published value is in nacos.core.auth.default.token.secret.key")
+	expectPlan(t, withHome(t, ready+secretIs+shipped), "2.5.1", "3.1.1", "published-secret", "Nacos 3.1.1 begins to use the published value")
 }
 
 func TestTheStepTo33(t *testing.T) {

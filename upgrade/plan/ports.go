@@ -173,3 +173,17 @@ func (u transition) hasMembersElsewhere() bool {
 	members := u.after.Members()
 	return len(members) > max(1, len(u.Home.nodes)) && net.ParseIP(members[0].Host) != nil
 }
+
+// unreachableMembers names the port of Raft if the members on other hosts reach the main port of a container, and not that port.
+func (u transition) unreachableMembers() (parts []string) {
+	main := u.after.Facts.MainPort()
+	raft := main - 1000
+	isOnSeveralHosts := u.after.Node.Definition.Kind == deployment.ComposeService && len(u.after.Members()) > len(u.Home.nodes)
+
+	for _, e := range u.after.Node.Exposures {
+		if isOnSeveralHosts && u.single() != yes && len(e.Ports[main]) > 0 && len(e.Ports[raft]) == 0 {
+			parts = append(parts, fmt.Sprintf("port %d of Raft, which is not published for the other members", raft))
+		}
+	}
+	return parts
+}

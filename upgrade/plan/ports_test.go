@@ -43,7 +43,7 @@ func TestThePortsOfAllNodes(t *testing.T) {
 }
 
 func TestEmbeddedStorageIsToldToMove(t *testing.T) {
-	expectPlan(t, withHome(t, "", derby, ""), "1.4.8", "2.5.1", "derby", "advice Move to a new cluster", "!Or move")
+	expectPlan(t, withHome(t, "", derby, ""), "1.4.8", "2.5.1", "derby", "advice Move to new servers", "!Or move")
 	expectPlan(t, withHome(t, "", derby, ""), "2.1.0", "2.3.0", "", "Or move")
 }
 

@@ -44,7 +44,7 @@ var probes = map[string]probe{
 		return truthOf(u.Home != nil && u.Home.demandsRaftIdentity), "data/" + upgradefacts.RaftIdentityState + " exists"
 	},
 
-	"published value": publishedValue,
+	"published value": publishedValue, "old Java": oldJava, "new address": newAddress, "served metrics": servedMetrics,
 
 	"missing in schema": missingInSchema, "no default": noDefault, "ignores case": ignoresCase,
 	"unused in schema": unusedInSchema, "conflicting ports": conflictingPorts,
@@ -152,7 +152,7 @@ func rocksDBTables(u transition, _ []string) (truth, string) {
 	case u.Home == nil:
 		return yes, "data/protocol was not examined, but every node that has ever restarted has such *.sst files"
 	case u.Home.raftTables == 0:
-		return yes, "no *.sst file was seen in data/protocol of this node, but other nodes can have some, and its next restart makes them"
+		return yes, "--home shows no *.sst file in data/protocol, but each node makes them at its next restart"
 	}
 	return yes, fmt.Sprintf("*.sst files in data/protocol: %d", u.Home.raftTables)
 }
@@ -168,13 +168,15 @@ func missingProperty(u transition, names []string) (all []cause) {
 // demand returns the cause for a property that needs a value. A value under an earlier name is best kept, because tokens then stay valid.
 func (u transition) demand(v value, isMissing bool) cause {
 	wanted := u.wanted(v.name)
+	isRenamed := false
 	for _, r := range upgradefacts.Renames("", u.to.inTable()) {
 		if r.New == v.name && u.property(r.Old).text != "" {
 			wanted = valueOfOther(r.Old)
+			isRenamed = slices.Contains(upgradefacts.Renames(u.from.inTable(), u.to.inTable()), r)
 		}
 	}
 
-	c := cause{name: u.settingName(v.name), edits: u.set(v.name, wanted)}
+	c := cause{name: u.settingName(v.name), edits: u.set(v.name, wanted), isRenamed: isRenamed}
 	c.holds, c.evidence = v.judge(isMissing, u.notSet(v.name))
 	return c
 }
@@ -202,26 +204,15 @@ func (u transition) notSet(property string) string {
 	return "is not set"
 }
 
-// published are the beginnings of the secrets that Nacos has shipped, or has shown in its manuals.
-var published = []string{"SecretKey0123456789", "U2VjcmV0S2V5MDEyMzQ1Njc4", "VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg"}
-
-// publishedIdentity is the shipped value of the server identity.
-const publishedIdentity = "security"
-
-func publishedValue(u transition, names []string) (truth, string) {
+// servedMetrics finds an old server with the route /actuator/prometheus.
+func servedMetrics(u transition, _ []string) (truth, string) {
+	const property = "management.endpoints.web.exposure.include"
 	if u.Home == nil {
-		return no, ""
+		return maybe, property + " " + noHome
 	}
 
-	var found []string
-	for _, name := range names {
-		text := strings.TrimSpace(u.before.Value(name).Text)
-		isPublished := slices.ContainsFunc(published, func(secret string) bool { return strings.HasPrefix(text, secret) })
-		if isPublished || text == publishedIdentity {
-			found = append(found, name)
-		}
-	}
-	return truthOf(len(found) > 0), "a published value is in " + strings.Join(found, " and ")
+	exposed := effectiveText(u.before, property)
+	return truthOf(strings.Contains(exposed, "prometheus") || strings.Contains(exposed, "*")), property + " exposes the route"
 }
 
 // definition returns that of "table" or "table.column", or "".

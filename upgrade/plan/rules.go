@@ -258,8 +258,23 @@ func (u transition) seenEmbedded() truth {
 
 func (u transition) authentication() truth {
 	const defaultSince Version = 303
-	now := slices.ContainsFunc(u.Nodes, func(n Node) bool { return n.authentication })
-	return u.property("nacos.core.auth.enabled").isOn(now || u.to.line() >= defaultSince)
+	if u.Home == nil && u.isSeenAskingForLogin() {
+		return yes
+	}
+	return u.property("nacos.core.auth.enabled").isOn(u.isSeenAskingForLogin() || u.to.line() >= defaultSince)
+}
+
+// isSeenAskingForLogin also looks at the reads without a login, because Nacos 1.x does not report that setting.
+func (u transition) isSeenAskingForLogin() bool {
+	if slices.ContainsFunc(u.Nodes, func(n Node) bool { return n.authentication }) {
+		return true
+	}
+	if u.Data == nil {
+		return false
+	}
+
+	ofClients, _, _ := u.Data.Logins()
+	return ofClients
 }
 
 // needsNewDerby reports whether the step brings the column encrypted_data_key, which Nacos does not add to an old Derby.

@@ -140,6 +140,7 @@ rules:
 
   # Leaving 1.x
   - id: path
+    runbook: true
     from: {before: 2.0.0}
     to: {since: 2.0.0}
     if: [single server]
@@ -356,6 +357,34 @@ rules:
     consequence: loses data
     summary: Persistent instances, service settings and switches have no volume
     title: Persistent instances, service settings and switches are inside the container, so a new container lacks them.
+  - &cluster-volume
+    <<: *data-volume
+    if: [first step, cluster, embedded storage]
+    names: [cluster]
+    summary: Nodes that are replaced together lose the data of Raft, without a volume for {names}
+    title: The data of Raft is inside the containers. It has the persistent instances, and with embedded storage all configurations and
+      accounts. A new container gets it from the other nodes, so it is lost if all are replaced at once, as by docker compose up.
+    next: Take a snapshot, and replace one node after the other, as the runbook does. Give each node a volume.
+  - {<<: *cluster-volume, if: [first step, cluster, external database], level: note}
+  - id: raft-address
+    from: {since: 2.0.0}
+    if: [first step, single server]
+    probe: new address
+    level: note
+    consequence: loses data
+    summary: With another address, a new container cannot use the Raft data of the old one
+    title: Raft stores its data under the address of the server. A new container with another address elects no leader, and lacks the
+      persistent instances and the settings of services.
+    next: Take a snapshot first. Keep the present address in NACOS_SERVER_IP. Or give the server a fixed host name and
+      PREFER_HOST_MODE=hostname, start it without data/protocol, and restore the snapshot.
+    source: measured on 2.5.1; alibaba/nacos#12341
+  - id: start-command
+    probe: wrong shell
+    consequence: does not start
+    summary: The sh of the image cannot run the start script in {names}
+    title: The images since 3.2 and the slim images are Ubuntu or Debian, whose sh cannot parse docker-startup.sh.
+    next: Run the script with bash, or leave the command to the image.
+    source: the Dockerfiles of the images
   - id: hidden-file
     probe: missing file
     names: [conf/nacos-logback.xml]
@@ -419,10 +448,9 @@ rules:
     title: The health check asks for a port or a route that the new version lacks, so the container stays unhealthy.
   - id: java-options
     probe: Java options
-    names: [JAVA_OPT, JAVA_TOOL_OPTIONS, _JAVA_OPTIONS]
     consequence: does not start
-    summary: The Java of the image refuses options in {names}
-    title: The Java of the new image does not start with some of your options.
+    summary: Java refuses options in {names}
+    title: The Java of the new version does not start with some of your options.
     next: Remove them. The images of Nacos 3 have Java 17. The script of 1.4.6–1.4.8 and 2.2.3–2.5 chooses the collector CMS.
     source: measured on Java 8 and 17; docker-startup.sh of the images
   - id: java-options
@@ -473,6 +501,7 @@ rules:
     next: Set spring.sql.init.platform=mysql on every node; in a container, set SPRING_DATASOURCE_PLATFORM=mysql.
     source: measured from 1.4.8 to 2.5.1; ExternalDataSourceServiceImpl of 2.2.0; nacos-group/nacos-docker#319
   - id: switches
+    runbook: true
     from: {before: 2.4.1}
     to: {since: 2.4.1}
     if: [single server, old Raft files]
@@ -489,9 +518,17 @@ rules:
     summary: The new version cannot publish to Derby from before 2.1
     about: data/derby-data
     title: Embedded storage (Derby) from before 2.1 lacks the column encrypted_data_key. The new version gets ready, but cannot publish.
-    next: Move to a new cluster or server. Start the new version empty, and copy the data with nacos-tck snapshot --contents and
-      snapshot restore --catch-up. Then nacos-tck upgrade cutover says when the old servers can stop.
+    next: Move to new servers. With --runbook, this check writes the commands for that.
     source: measured from 1.4.8 and 2.0.4 to 2.5.1, and from 2.0.4 to 2.2.3; alibaba/nacos#10635
+  - id: derby-version
+    new: {since: 3.3.0}
+    if: [embedded storage, old database]
+    level: note
+    consequence: loses data
+    summary: Nacos 3.3 has a newer Derby, without a known way back
+    title: Nacos 3.3 has Derby 10.16 in place of 10.14. It reads the old files, but no way back to an older release is known.
+    next: Keep a copy of data/derby-data from before the upgrade, as the runbook does, and roll back only from that copy.
+    source: alibaba/nacos#15919
   - id: database
     if: [external database]
     probe: incomplete schema
@@ -913,8 +950,9 @@ rules:
     names: [nacos.plugin.auth.nacos.token.secret.key, nacos.core.auth.plugin.nacos.token.secret.key]
     next: Set at least 32 bytes in Base64. nacos.plugin.auth.nacos.token.secret.key overrides the older name even if it is empty.
     source: upgrade manual of 3.3
-  - id: published-secret
-    if: [first step, authentication]
+  - &published
+    id: published-secret
+    to: {before: 3.0.0}
     probe: published value
     names: [nacos.core.auth.default.token.secret.key, nacos.core.auth.plugin.nacos.token.secret.key,
       nacos.plugin.auth.nacos.token.secret.key, nacos.core.auth.server.identity.value]
@@ -923,6 +961,8 @@ rules:
     title: A secret of these servers is published, so anybody who reaches them can act as an administrator.
     next: Replace it on every node, apart from the upgrade. Another secret for tokens locks running clients out until they log in again.
     source: the shipped properties and the manuals of Nacos 1.2 to 2.2.0
+  # Nacos 3 promises to protect its console and its admin API, which it cannot do with such a secret.
+  - {<<: *published, to: {since: 3.0.0}, level: problem, runbook: true}
   - &identity
     id: server-identity
     runbook: true
@@ -974,14 +1014,25 @@ rules:
     source: measured on 2.2.3; alibaba/nacos#13693
   - id: java
     new: {since: 3.0.0}
-    level: note
     if: [own Java]
+    probe: old Java
     consequence: does not start
     summary: Nacos 3 needs Java 17, and port 8080 for its console
     about: the Java version
     title: Nacos 3 needs Java 17, and has its console on port 8080.
     next: Install that Java, and open the port or set nacos.console.port.
     source: upgrade manual of 3.0
+  - &no-metrics
+    id: metrics
+    to: {since: 3.0.0, before: 3.0.1}
+    probe: served metrics
+    level: note
+    consequence: other
+    summary: This release lacks /actuator/prometheus
+    title: This release lacks the route /actuator/prometheus, whatever its settings are, so Prometheus gets no metrics.
+    next: Take the next release.
+    source: alibaba/nacos#13321; config/pom.xml of 3.0.0
+  - {<<: *no-metrics, to: {since: 3.2.1, before: 3.2.2}, source: alibaba/nacos#15033; pom.xml of 3.2.1}
   - &start-script
     id: start-script
     new: {since: 2.5.2, before: 2.5.3}

@@ -78,21 +78,33 @@ func (r Release) Exact() string {
 	return r.String()
 }
 
-// mustMove reports whether embedded storage rules out the upgrade in place.
-func (p *Plan) mustMove() bool {
-	return slices.ContainsFunc(p.Problems(), func(f Finding) bool { return f.ID == "derby" })
+// MustMove reports whether embedded storage rules out the upgrade in place.
+func (p *Plan) MustMove() bool {
+	return slices.ContainsFunc(p.Problems(), func(f Finding) bool { return f.ID == derbyID })
+}
+
+// MayHaveToMove is MustMove that is also true if the storage is not known.
+func (p *Plan) MayHaveToMove() bool {
+	return slices.ContainsFunc(p.Findings, func(f Finding) bool { return f.ID == derbyID })
+}
+
+const derbyID = "derby"
+
+// ConcernsMove reports whether a finding is about the new version itself, and not about the old files and the way of an upgrade in place.
+func (f Finding) ConcernsMove() bool {
+	return slices.Contains([]string{
+		"data-refused", "data-read-differently", "names", "old-clients", "closed-routes", "console-login", "metrics",
+		"java", "start-script", "plugins", "login-system",
+	}, f.ID)
 }
 
 const (
 	// moveAdvice is the alternative to each plan from one release line to a newer one.
-	moveAdvice     = "Or move to a new cluster beside the old one, with " + howToMove
-	embeddedAdvice = "Move to a new cluster, and do not take the steps below: with embedded storage, no known way in place leaves servers " +
-		"that have your data and can publish. Start the last version empty beside the old one, and use " + howToMove
+	moveAdvice = "Or move to a new cluster beside the old one; --runbook without --home also writes the commands for that. " + aboutMoves
+	// embeddedAdvice takes the place of the steps.
+	embeddedAdvice = "Move to new servers: with embedded storage, no known way in place leaves servers that have your data and can publish. " + aboutMoves
 
-	howToMove = "nacos-tck snapshot --contents, snapshot restore --catch-up and " +
-		"upgrade cutover. That needs no stop on the way and no care for Raft logs, and the old cluster is the rollback. It costs a second " +
-		"set of servers and the configuration history. Each client needs the new address, and until all have it, providers at one cluster " +
-		"are invisible at the other."
+	aboutMoves = "A move needs no stop on the way and no care for Raft logs, and the old cluster is the rollback. It costs a second set of " +
+		"servers. Without MySQL on both sides, it leaves behind the history and the releases for a tag. Each client needs the new address, and until " +
+		"all have it, providers at one cluster are invisible at the other."
 )
-
-const shortMoveAdvice = "Or move to a new cluster: no stop on the way, but no history, and providers at one cluster are invisible at the other."

@@ -25,32 +25,24 @@ func rendered(label string, items ...string) string {
 	return b.String()
 }
 
-// firstScreen has the verdict, a line for each cause, and the catalogue. Problems are never left out, and the other lines share the room.
+// firstScreen has the verdict, a line for each cause, and what to do next. Problems are never left out, and the notes share the room.
 func (p *Plan) firstScreen(room int) string {
 	screen := p.heading()
 	causes := p.distinctCauses()
-	room -= countLines(screen)
+	room -= countLines(screen + p.next())
 
 	// A note that can stop the server may be counted here, because the verdict has its name.
-	reserved := countLines(p.catalogue(1))
 	for i, f := range causes {
 		line := rendered(f.label(), f.line())
-		needed := countLines(line) + min(1, len(causes)-1-i) + reserved
-		if !f.isProven && needed > room {
+		if needed := countLines(line) + min(1, len(causes)-1-i); !f.isProven && needed > room {
 			screen += rendered(string(finding.Note), fmt.Sprintf("Further notes: %d.", len(causes)-i))
-			room--
 			break
 		}
 
 		screen += line
 		room -= countLines(line)
 	}
-
-	entries := 2
-	for entries > 1 && countLines(p.catalogue(entries)) > room {
-		entries--
-	}
-	return screen + p.catalogue(entries)
+	return screen + p.next()
 }
 
 func (p *Plan) heading() string {
@@ -87,6 +79,9 @@ func (p *Plan) counts() string {
 // ends both findings.
 func (p *Plan) distinctCauses() (causes []Finding) {
 	sorted := slices.Clone(p.Findings)
+	if p.MustMove() { // the other notes are about the way that the plan advises against
+		sorted = slices.DeleteFunc(sorted, func(f Finding) bool { return f.Level != finding.Problem && !f.ConcernsMove() })
+	}
 	slices.SortStableFunc(sorted, func(a, b Finding) int { return slices.Compare(a.rank(), b.rank()) })
 
 	isShown := map[string]bool{}
@@ -152,48 +147,18 @@ func (f Finding) line() string {
 	return line + names
 }
 
-// catalogue has a sentence for each of the first changes and defects.
-func (p *Plan) catalogue(most int) string {
-	return rendered("change", firstEntries(p.Changes, most)...) + rendered("defect", firstEntries(p.Defects, most)...)
-}
-
-func firstEntries(entries []Entry, most int) (lines []string) {
-	for i, e := range entries[:min(len(entries), most)] {
-		rest := ""
-		if i == most-1 && len(entries) > most {
-			rest = fmt.Sprintf(" (%d more)", len(entries)-most)
-		}
-		lines = append(lines, plaintext.Cut(cmp.Or(e.Summary, e.Text), 2*lineLength-30)+rest)
-	}
-	return lines
-}
-
-// ShortText returns one screen for a plan without problems: the verdict, the notes, and what was not examined.
+// ShortText returns a few lines for a plan without problems: the verdict, the notes, and what was not examined.
 func (p *Plan) ShortText() string {
-	end := ""
-	for _, summary := range p.summarizeSettings() {
-		end += rendered("settings", plaintext.Cut(summary, lineLength-2))
-	}
-	if p.Move != "" {
-		end += rendered("instead", shortMoveAdvice)
-	}
-	if slices.ContainsFunc(p.Steps, func(s Step) bool { return !s.Rehearsed }) {
-		end += "Not every step was rehearsed on real servers with these versions and this setup.\n"
-	}
-	last := p.conclusion() + "\nAll notes with what to do, and the steps: --verbose\n"
-
-	const ampleRoom = 2 * screenLines
-	whole := p.firstScreen(ampleRoom) + end + "Not examined\n" + rendered("       -", p.NotExamined...) + last
-	if countLines(whole) <= screenLines {
-		return whole
-	}
-
 	var subjects []string
 	for _, item := range p.NotExamined {
 		subject, _, _ := strings.Cut(item, ":")
 		subjects = append(subjects, subject)
 	}
+	if slices.ContainsFunc(p.Steps, func(s Step) bool { return !s.Rehearsed }) {
+		subjects = slices.Insert(subjects, 0, "this path and setup on real servers")
+	}
 
-	end += rendered("Not examined:", plaintext.Cut(strings.Join(subjects, " | "), 2*lineLength-40)) + last
+	end := rendered("Not examined:", plaintext.Cut(strings.Join(subjects, "; "), 2*lineLength-40)) +
+		fmt.Sprintf("Changes for clients: %d. New known defects: %d. --verbose has them, with all notes and steps.\n", len(p.Changes), len(p.Defects))
 	return p.firstScreen(screenLines-countLines(end)) + end
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/upgradefacts"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
 // The answers to the question whether the servers start.
@@ -41,7 +42,8 @@ func (u transition) unexaminedForStart() (names []string) {
 		names = append(names, fmt.Sprintf("how %s reads settings", u.to))
 	}
 
-	names = withNew(names, slices.Concat(u.after.Unread(), u.after.UnreadForScript(), u.after.Restrictions()))
+	names = withNew(names, slices.Concat(u.after.Unread(), u.after.UnreadForScript(), u.after.Restrictions(), u.after.NotUnderstood()))
+	names = withNew(names, u.unreachableMembers())
 	for _, f := range u.after.Facts.All() {
 		if f.DependsOn != "" && (f.Name != "members" || u.members() == 0) {
 			names = withNew(names, []string{f.DependsOn})
@@ -65,8 +67,15 @@ func (u transition) unexaminedForStart() (names []string) {
 // that version too is then no proof. Without that knowledge, the old version does not matter for the start of the new version.
 func (u transition) isSeenRunning() bool { return u.isRecheck || (len(u.Nodes) > 0 && !u.isDefined()) }
 
-// verdict says first whether the servers start. It is never cut, so it names all that can stop them and was not examined.
+// mostUnexamined keeps the verdict within a few lines. The JSON has all.
+const mostUnexamined = 12
+
+// verdict says whether the servers start, and names what can stop them and was not examined.
 func (p *Plan) verdict() string {
+	if p.MustMove() {
+		return "An upgrade in place does not work."
+	}
+
 	verdict := "It starts with these files."
 	if at := slices.IndexFunc(p.Findings, Finding.stopsServer); at >= 0 {
 		verdict = fmt.Sprintf("Nacos %s does not start with these files.", p.Steps[max(0, p.Findings[at].Step-1)].To)
@@ -75,7 +84,7 @@ func (p *Plan) verdict() string {
 	}
 
 	if len(p.StartDependsOn) > 0 {
-		verdict += " Not examined, and can stop it: " + strings.Join(p.StartDependsOn, ", ") + "."
+		verdict += " Not examined, and can stop it: " + plaintext.List(p.StartDependsOn, ", ", mostUnexamined) + "."
 	}
 	return verdict
 }

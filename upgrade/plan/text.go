@@ -1,10 +1,12 @@
 package plan
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
 	"github.com/nacos-tck/nacos-tck/upgrade/deployment"
@@ -32,6 +34,20 @@ func (p *Plan) explainCatalogue(b *strings.Builder) {
 	}
 }
 
+// firstEntries has a sentence for each of the most important entries.
+func firstEntries(entries []Entry) (lines []string) {
+	const most = 2
+
+	for i, e := range entries[:min(len(entries), most)] {
+		rest := ""
+		if i == most-1 && len(entries) > most {
+			rest = fmt.Sprintf(" (%d more)", len(entries)-most)
+		}
+		lines = append(lines, plaintext.Cut(cmp.Or(e.Summary, e.Text), 2*lineLength-30)+rest)
+	}
+	return lines
+}
+
 // Text returns a plan of NewPlan for a terminal.
 func (p *Plan) Text() string { return p.text(false) }
 
@@ -41,10 +57,16 @@ func (p *Plan) VerboseText() string { return p.text(true) }
 func (p *Plan) text(isVerbose bool) string {
 	var b strings.Builder
 	b.WriteString(p.firstScreen(screenLines))
-	if p.mustMove() {
+	if p.MustMove() {
 		b.WriteString("\n")
 		writeItems(&b, "advice", p.Move)
 	}
+	if p.MustMove() && !isVerbose {
+		p.writeFindingsOfMove(&b)
+		b.WriteString("\nThe other findings concern an upgrade in place: --verbose\n")
+		return b.String() + p.ending()
+	}
+
 	p.writeFindings(&b, 0)
 	for i, s := range p.Steps {
 		fmt.Fprintf(&b, "\nStep %d of %d: %s to %s\n", i+1, len(p.Steps), s.From, s.To)
@@ -54,69 +76,54 @@ func (p *Plan) text(isVerbose bool) string {
 		writeItems(&b, "  tried", s.Rehearsals...)
 		p.writeFindings(&b, i+1)
 		writeSettings(&b, s.Settings)
+		if p.MustMove() {
+			continue
+		}
+
 		b.WriteString("\n")
 		writeItems(&b, "before", s.Before...)
 		writeItems(&b, "during", s.During...)
 		writeItems(&b, "after", s.After...)
 	}
-	if p.Move != "" && !p.mustMove() {
+	if p.Move != "" && !p.MustMove() {
 		b.WriteString("\n")
 		writeItems(&b, "instead", p.Move)
 	}
 	b.WriteString("\n")
 	if isVerbose {
 		p.explainCatalogue(&b)
+	} else {
+		b.WriteString(rendered("change", firstEntries(p.Changes)...) + rendered("defect", firstEntries(p.Defects)...))
 	}
 	fmt.Fprintf(&b, "What changes for clients: nacos-tck list changes %s %s\n", p.Steps[0].From, p.Steps[len(p.Steps)-1].To)
 	b.WriteString("To measure it between two servers: nacos-tck conformance explore --dist NEW.zip --against OLD.zip\n")
+	return b.String() + p.ending()
+}
+
+// ending has what was not examined, and again what to do next, because a terminal shows the end.
+func (p *Plan) ending() string {
+	var b strings.Builder
 	b.WriteString("\nNot examined\n")
 	for _, source := range p.Unresolved {
 		writeItems(&b, "       -", "Not resolved: "+source)
 	}
 	writeItems(&b, "       -", p.NotExamined...)
 
-	return b.String() + "\n" + p.conclusion() + "\n"
-}
-
-func (p *Plan) conclusion() string {
-	problems := p.Problems()
-	solvable := 0
-	for _, f := range problems {
-		if f.IsSolvedByRunbook && !p.IsDowngrade() {
-			solvable++
-		}
-	}
-
-	switch {
-	case len(problems) == 0 && len(p.Unread) > 0:
-		return "The plan is incomplete: what was not read can hide problems. Remove the cause, and check again."
-	case len(problems) == 0 && p.Starts() == startsNo:
-		return "Follow the runbook, and make by hand the changes that it lists for your files. The new version does not start otherwise."
-	case len(problems) == 0 && len(p.Unresolved) > 0:
-		return "The plan is incomplete: what was not resolved can hide problems. Add it to --home; --target shows the mode and the storage."
-	case len(problems) == 0 && !p.IsDecided():
-		return "The plan is incomplete: add what the verdict names, or add --runbook DIR, whose steps try the start before they stop a node."
-	case len(problems) == 0 && p.Starts() == startsUnknown:
-		return "The plan is incomplete: check what the verdict names, and the notes. Then rehearse the upgrade."
-	case len(problems) == 0:
-		return "No problem was found in what was examined. Check the notes and the rest by hand, and rehearse the upgrade."
-	case p.mustMove():
-		return "With embedded storage, move to a new cluster. No runbook makes these steps safe."
-	case solvable == 0 && slices.ContainsFunc(problems, func(f Finding) bool { return f.hasEdits }):
-		return "Solve the problems before the upgrade. The runbook (--runbook DIR) lists the lines to change."
-	case solvable == 0:
-		return "Solve the problems before the upgrade."
-	case solvable == len(problems):
-		return "The steps of a runbook solve these problems. Add --runbook DIR to write it; they then no longer cause exit code 1."
-	}
-
-	return "The steps of a runbook solve some of these problems; add --runbook DIR to write it. Solve the others first."
+	return b.String() + "\n" + p.next()
 }
 
 func (p *Plan) writeFindings(b *strings.Builder, step int) {
+	writeFindings(b, lists.Filter(p.Findings, func(f Finding) bool { return f.Step == step }))
+}
+
+func (p *Plan) writeFindingsOfMove(b *strings.Builder) {
+	writeFindings(b, lists.Filter(p.Findings, func(f Finding) bool { return f.ID == derbyID || f.ConcernsMove() }))
+}
+
+func writeFindings(b *strings.Builder, findings []Finding) {
 	for _, level := range []finding.Level{finding.Problem, InRunbook, finding.Note} {
-		for _, f := range p.Findings {
-			if f.Step == step && f.Level == level {
+		for _, f := range findings {
+			if f.Level == level {
 				b.WriteString("\n")
 				writeItems(b, string(level), f.Title)
 				writeEvidence(b, f)
@@ -129,40 +136,6 @@ func (p *Plan) writeFindings(b *strings.Builder, step int) {
 
 // verdicts are in the order in which a plan lists them.
 var verdicts = []Verdict{Refused, ReadDifferently, Renamed, NoLongerRead, DefaultChanges, NotKnown, Unchanged}
-
-// summarizeSettings returns one item for all steps, or no item. A setting counts for its most serious verdict.
-func (p *Plan) summarizeSettings() []string {
-	var all []Setting
-	for _, s := range p.Steps {
-		all = append(all, s.Settings...)
-	}
-	if len(all) == 0 {
-		return nil
-	}
-
-	// The few names that fit should be the names that the notes are about.
-	slices.SortStableFunc(all, func(a, b Setting) int { return int(b.matters - a.matters) })
-
-	var parts []string
-	isCounted := map[string]bool{}
-	for _, v := range verdicts {
-		var names []string
-		for _, s := range all {
-			if s.Verdict == v && !isCounted[s.Name] {
-				isCounted[s.Name] = true
-				names = append(names, s.Name)
-			}
-		}
-
-		if v == Unchanged {
-			parts = append(parts, fmt.Sprintf("%s: %d", v, len(names)))
-		} else if len(names) > 0 {
-			parts = append(parts, fmt.Sprintf("%s: %s", v, plaintext.List(names, ", ", 1)))
-		}
-	}
-
-	return []string{strings.Join(parts, "; ")}
-}
 
 // writeSettings gives each setting a line. The unchanged settings about which there is no more to say share an item.
 func writeSettings(b *strings.Builder, settings []Setting) {

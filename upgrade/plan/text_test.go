@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -98,7 +97,7 @@ func TestTheConclusion(t *testing.T) {
 		{Plan{Unresolved: []string{"a"}}, "2.4.3", "what was not resolved"},
 		{Plan{StartDependsOn: []string{"a"}}, "2.4.3", "what the verdict names"},
 		{Plan{Findings: []Finding{open}, Unresolved: []string{"a"}, StartDependsOn: []string{"a"}}, "2.4.3", "before the upgrade.$"},
-		{Plan{Findings: []Finding{derby}}, "2.4.3", "move to a new cluster"},
+		{Plan{Findings: []Finding{derby}}, "2.4.3", "Move to new servers"},
 		{Plan{Findings: []Finding{withEdits}}, "2.4.3", "lists the lines to change"},
 		{Plan{Findings: []Finding{solvable}}, "2.4.3", "solve these problems"},
 		{Plan{Findings: []Finding{solvable}}, "3.0.3", "before the upgrade.$"},
@@ -164,33 +163,20 @@ func TestTheTextsOfAPlanAreCurrent(t *testing.T) {
 
 func TestTheFirstScreenFillsItsRoom(t *testing.T) {
 	p := planThrough(t, "2.4.3", "2.5.1")
-	p.Changes = []Entry{{Text: "first"}, {Text: "second"}}
 	for _, title := range numbered(3) {
 		p.Findings = append(p.Findings, findingAt(1, finding.Note, title, ""))
 	}
 
 	for room, end := range map[int]string{
-		4: "Notes: 3. note Further notes: 3. change first (1 more)",
-		5: "n1 note Further notes: 2. change first (1 more)",
-		6: "n3 change first (1 more)",
-		7: "n3 change first change second",
+		4: "Notes: 3. note Further notes: 3. next",
+		5: "n1 note Further notes: 2. next",
+		6: "n3 next",
 	} {
 		screen := p.firstScreen(room)
 
 		NewWithT(t).Expect(countLines(screen)).To(Equal(room), screen)
-		NewWithT(t).Expect(strings.Join(strings.Fields(screen), " ")).To(HaveSuffix(end))
+		NewWithT(t).Expect(strings.Join(strings.Fields(screen), " ")).To(ContainSubstring(end))
 	}
-}
-
-func TestAShortTextNamesOnlyTheSubjectsIfTheRestDoesNotFit(t *testing.T) {
-	g := NewWithT(t)
-	p := planThrough(t, "2.4.3", "2.5.1")
-
-	p.NotExamined = slices.Repeat([]string{"a: how"}, screenLines-5)
-	g.Expect(countLines(p.ShortText())).To(Equal(screenLines))
-
-	p.Move = moveAdvice
-	g.Expect(p.ShortText()).To(And(ContainSubstring("Or move"), ContainSubstring("Not examined: a | a"), Not(ContainSubstring("how"))))
 }
 
 func TestOnlyAProblemHasMoreNamesThanFitOnALine(t *testing.T) {

@@ -28,6 +28,8 @@ type Data struct {
 	isSample bool
 	// isSimulated is true for reference servers.
 	isSimulated bool
+	// written is what the old servers have acknowledged.
+	written restore.Acknowledged
 	// Notes say how it differs from the snapshot.
 	Notes []string
 }
@@ -145,6 +147,8 @@ func (d *Data) write(ctx context.Context, c cluster.Cluster, notify func(string)
 		}
 	}
 	err = restoration.Apply(ctx)
+	d.written.Add(restoration)
+
 	switch unfinished, isOfItems := errors.AsType[*restore.Unfinished](err); {
 	case isOfItems && ctx.Err() == nil:
 		for _, p := range unfinished.Problems {

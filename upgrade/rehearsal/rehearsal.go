@@ -15,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/upgrade/plan"
 	"github.com/nacos-tck/nacos-tck/upgrade/runbook"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/restore"
 )
 
 // Options say what to rehearse.
@@ -136,6 +137,9 @@ func (r *Rehearsal) warnOfSettings(from string, path []cluster.UpgradeStep) {
 
 // Unwritten counts the items of the snapshot that the old servers lack. It is "" if they have all items.
 func (r *Rehearsal) Unwritten() string { return r.unwritten.counts }
+
+// Written returns the data that the old servers have acknowledged.
+func (r *Rehearsal) Written() *restore.Acknowledged { return &r.data.written }
 
 // Describe adds the preparation, the runbook and the differences to the header of the run. writesFiles says whether SaveRunbook will be called.
 func (r *Rehearsal) Describe(h *reports.Header, writesFiles bool) {

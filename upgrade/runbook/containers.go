@@ -58,6 +58,10 @@ func (h hop) replaceContainers() *step {
 	s.say("The command checks all that it can, and tries the new image as a single server with your local settings. "+
 		"Only then does it stop a node, save its data in `$WORK`, and start the new image on that data. %s", h.describeReplacement())
 
+	trial := fmt.Sprintf("try_image %s %s %d", h.newVersion, portProperty(h.To), h.number)
+	tryNode := s.define(h.function("try_node"), when(h.Platform == Compose, `define_node "$NEW"`), trial)
+	s.sayHowToTry(s.define(h.function("try_new"), "withdraw_at_nodes "+h.name("tried"), "each_node "+tryNode+" "+h.name("tried")))
+
 	check := s.define(h.function("check_node"),
 		`runs_image "$OLD"`,
 		h.checkHealth(),
@@ -74,7 +78,7 @@ func (h hop) replaceContainers() *step {
 		when(h.needsSecrets(), "check_variables "+h.name("secrets")),
 		when(h.startsAskingAdmins(), "check_admin_variable"),
 		h.recheck(""),
-		fmt.Sprintf("try_image %s %s %d", h.newVersion, portProperty(h.To), h.number),
+		trial,
 		check,
 		when(h.needsPreparation(), "prepare_cluster "+h.newVersion),
 		when(h.leavesRaftLogs(h.From, h.To) && !h.needsPreparation(), "at_all_nodes write_raft_snapshot"),
@@ -86,6 +90,7 @@ func (h hop) replaceContainers() *step {
 		unless(fmt.Sprintf("was_replaced %d", h.number), stop),
 		fmt.Sprintf("pass_data %d%s", h.number, h.leftOut(h.From, h.To)),
 		h.startContainer(`"$NEW"`),
+		h.putBack(),
 		when(!h.leaves1x() && upgradefacts.MayHideUpdates(h.To), "repair_container")), "replaced")
 }
 

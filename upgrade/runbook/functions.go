@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/release"
@@ -29,14 +30,12 @@ var (
 // Functions returns the content of the file beside the runbook: the functions of the steps, and then the shared functions that they call.
 func (r Runbook) Functions() string {
 	var ofSteps, blocks []string
-	for _, h := range r.hops() {
-		for _, s := range append(h.steps(), h.rollbacks()...) {
-			ofSteps = append(ofSteps, s.functions...)
-			blocks = append(blocks, s.commands...)
-		}
+	for _, s := range r.allSteps() {
+		ofSteps = append(ofSteps, s.functions...)
+		blocks = slices.Concat(blocks, s.commands, s.mentioned)
 	}
 
-	return "# The commands of " + r.Platform.RunbookFile() + ". Reading this file with . runs none of them.\n\n" +
+	return functionsBeginning + r.Platform.RunbookFile() + ". Reading this file with . runs none of them.\n\n" +
 		strings.Join(ofSteps, "\n") + "\n" + functionsFor(r.Platform, strings.Join(append(blocks, ofSteps...), "\n"))
 }
 
@@ -73,7 +72,7 @@ func functionsFor(p Platform, commands string) string {
 // library returns all functions of a platform.
 func library(p Platform) string {
 	names, _ := fs.Glob(functionFiles, "functions/*.sh") // the files are part of the program
-	if p != Distributions {
+	if p == Compose || p == StatefulSet {
 		names = append(names, "functions/containers/shared.sh", "functions/containers/"+string(p)+".sh")
 	}
 

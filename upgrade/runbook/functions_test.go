@@ -18,7 +18,7 @@ func TestTheFunctionsSuitAnInteractiveShell(t *testing.T) {
 	}
 
 	var libraries, called string
-	for _, book.Platform = range Platforms {
+	for _, book.Platform = range append([]Platform{Move}, Platforms...) {
 		all := library(book.Platform)
 		g.Expect(strings.TrimSpace(definition.ReplaceAllString(all, ""))).To(BeEmpty(), "text outside of functions")
 		g.Expect(all).NotTo(MatchRegexp(`\t|![^ =]`), "bash would complete a word, or expand its history")
@@ -31,6 +31,10 @@ func TestTheFunctionsSuitAnInteractiveShell(t *testing.T) {
 
 		libraries += all
 		called += book.Functions()
+
+		single := book
+		single.IsCluster = false
+		called += single.Functions()
 	}
 
 	for _, found := range definition.FindAllStringSubmatch(libraries, -1) {
@@ -48,7 +52,7 @@ func TestEachRunbookHasAllFunctionsThatItCalls(t *testing.T) {
 	call := regexp.MustCompile(`(?m)(?:^ +|&& |\|\| |\$\(|wait_for )(` + strings.Join(names, "|") + `)(?:[ );]|$)`)
 
 	book := Runbook{Deployment: Deployment{IsCluster: true}, Hops: []Hop{{From: "1.4.8", To: "2.0.4"}, {From: "2.0.4", To: "3.3.0"}}}
-	for _, book.Platform = range Platforms {
+	for _, book.Platform = range append([]Platform{Move}, Platforms...) {
 		text := book.Functions()
 		for _, found := range call.FindAllStringSubmatch(text, -1) {
 			if !strings.Contains(text, "\n"+found[1]+"() ") {

@@ -140,6 +140,7 @@ func (h hop) listEdits(s *step) {
 		Compose:     " Do not run `up`, and keep a copy of each file for a rollback.",
 		StatefulSet: " Do not apply the manifest now: change the StatefulSet only when a command asks.",
 	}
-	s.say("Your files need these changes. Fill in what angle brackets describe. Line numbers are from before the first change.%s", advice[h.Platform])
+	s.say("Your files need these changes. Make those that the commands do not, and fill in what angle brackets describe. "+
+		"Line numbers are from before the first change.%s", advice[h.Platform])
 	s.say("%s", strings.Join(items, "\n"))
 }

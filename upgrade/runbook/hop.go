@@ -84,6 +84,11 @@ func (h hop) dropsDoubleWrite() bool {
 
 func (h hop) mustCloseDoubleWrite() bool { return h.dropsDoubleWrite() && !h.hasClosedDoubleWrite }
 
+// putBack returns the command that restores what a single server loses in this hop, or "": the naming data of 1.x, and the switches.
+func (h hop) putBack() string {
+	return when(!h.IsCluster && (h.crosses("2.0.0") || h.crosses("2.4.1")), "put_back "+h.snapshotFile()+" "+h.name("put-back"))
+}
+
 // function returns the name of a shell function for this hop.
 func (h hop) function(name string) string { return fmt.Sprintf("%s_%d", name, h.number) }
 

@@ -14,7 +14,7 @@ import (
 // introduction explains the blocks, and defines the variables that they use.
 func (r Runbook) introduction() *step {
 	s := newStep("")
-	s.say("%s `%s` has what each command does.", r.Platform.instructions(), r.Platform.FunctionsFile())
+	s.say("%s `%s` has what each command does.", r.Platform.instructions(r.Fitting == nil || slices.Contains(r.Fitting, Compose)), r.Platform.FunctionsFile())
 	if mismatch := r.home().Mismatch(); mismatch != "" {
 		s.say("**%s**", mismatch)
 	}
@@ -27,31 +27,51 @@ func (r Runbook) introduction() *step {
 	return s.code("sh", append(r.variables(), `. "$WORK/`+r.Platform.FunctionsFile()+`"`))
 }
 
+// The defaults of Nacos.
+const (
+	usualPath = "/nacos"
+	usualPort = 8848
+)
+
+// addresses returns those of the nodes, or examples.
+func (d Deployment) addresses(home Home) []string {
+	switch {
+	case len(d.Addresses) > 0:
+		return d.Addresses
+	case len(home.Addresses) > 0:
+		return home.Addresses
+	case d.IsCluster:
+		return []string{"nacos-1:8848", "nacos-2:8848", "nacos-3:8848"}
+	}
+	return []string{"nacos-1:8848"}
+}
+
+// withPath returns addresses as --target takes them.
+func (d Deployment) withPath(addresses []string) string {
+	if d.ContextPath == usualPath || d.ContextPath == "" { // nacos-tck finds only these two paths by itself
+		return strings.Join(addresses, ",")
+	}
+	return "http://" + strings.Join(addresses, d.ContextPath+",http://") + d.ContextPath
+}
+
+// mainPort returns the port that a node listens on. The addresses of containers have published ports, which can differ from it.
+func (d Deployment) mainPort() int {
+	home := d.home()
+	if d.Platform != Distributions || (len(d.Addresses) == 0 && home.Port != 0) {
+		return cmp.Or(home.Port, usualPort)
+	}
+
+	_, digits, _ := net.SplitHostPort(d.addresses(home)[0])
+	port, _ := strconv.Atoi(digits) // 0 for no number
+	return cmp.Or(port, usualPort)
+}
+
 // nodeVariables say where the nodes are.
 func (r Runbook) nodeVariables() []string {
-	const usualPath = "/nacos"
 	home := r.home()
 	defined := home.Definition
-
-	addresses := r.Addresses
-	if len(addresses) == 0 {
-		addresses = home.Addresses
-	}
-	if len(addresses) == 0 && r.IsCluster {
-		addresses = []string{"nacos-1:8848", "nacos-2:8848", "nacos-3:8848"}
-	} else if len(addresses) == 0 {
-		addresses = []string{"nacos-1:8848"}
-	}
-
-	nodes := strings.Join(addresses, ",")
-	if r.ContextPath != usualPath && r.ContextPath != "" { // nacos-tck finds only these two paths by itself
-		nodes = "http://" + strings.Join(addresses, r.ContextPath+",http://") + r.ContextPath
-	}
-	_, port, _ := net.SplitHostPort(addresses[0])
-	if r.Platform == Distributions && len(r.Addresses) == 0 && home.Port != 0 {
-		port = strconv.Itoa(home.Port)
-	}
-	url := "http://127.0.0.1:" + cmp.Or(port, "8848") + r.ContextPath
+	nodes := r.withPath(r.addresses(home))
+	url := "http://127.0.0.1:" + strconv.Itoa(r.mainPort()) + r.ContextPath
 
 	switch r.Platform {
 	case Compose:
@@ -69,7 +89,7 @@ func (r Runbook) nodeVariables() []string {
 			`CONTEXT="$(kubectl config current-context)"`,
 			"NODES=" + shellWord(cmp.Or(defined.Namespace, "nacos")+"/"+name) + "  # the namespace and the name of the StatefulSet",
 			"CONTAINER=" + shellWord(cmp.Or(defined.Container, "nacos")) + "  # the container of Nacos in its pods",
-			"URL=" + shellWord("http://127.0.0.1:"+strconv.Itoa(cmp.Or(home.Port, 8848))+r.ContextPath) + "  # a node, as its own pod sees it",
+			"URL=" + shellWord(url) + "  # a node, as its own pod sees it",
 			"NAMES=" + shellWord(r.names(name+"-", 0)) + "  # all pods, in the order in which the commands take them",
 		}, r.images()...)
 	}
@@ -119,12 +139,14 @@ func (r Runbook) variables() []string {
 		lines = append(lines, "DB="+shellWord(r.Home.databaseOptions())+"  # the options of mysql, and the name of the database",
 			"export MYSQL_PWD='the password of that account'")
 	}
-	if r.NeedsLogin {
-		lines = append(lines, "ADMIN=nacos", "export NACOS_TCK_PASSWORD='the password of that administrator'")
-	} else {
-		lines = append(lines, "ADMIN=  # empty without a login; otherwise also export NACOS_TCK_PASSWORD")
+	return slices.Concat(lines, r.loginVariables(), r.unknownVersions())
+}
+
+func (d Deployment) loginVariables() []string {
+	if d.NeedsLogin {
+		return []string{"ADMIN=nacos", "export NACOS_TCK_PASSWORD='the password of that administrator'"}
 	}
-	return append(lines, r.unknownVersions()...)
+	return []string{"ADMIN=  # empty without a login; otherwise also export NACOS_TCK_PASSWORD"}
 }
 
 func (r Runbook) startOptions() string {

@@ -50,6 +50,9 @@ func (h hop) replace() *step {
 	s.say("The command checks all that it can, compares the sizes of the heap, and tries the new version as a single server with "+
 		"your local settings. Only then does it stop the node, and start the new version on a copy of the data. %s", h.describeReplacement())
 
+	s.sayHowToTry(s.define(h.function("try_new"),
+		h.checkFolders(), prepare, checkPrograms(h.To)+" && has_tck", "try_start "+h.newVersion+" "+portProperty(h.To)))
+
 	check := s.define(h.function("check_node"),
 		`is_unused && has_room "$OLD" "$NEW"`,
 		checkPrograms(h.To)+` && has_tck && can_start "$OLD" && can_start "$NEW"`,
@@ -77,9 +80,14 @@ func (h hop) replace() *step {
 		"copy_data"+h.leftOut(h.From, h.To),
 		h.startNew(),
 		"verified_on_node replaced",
+		h.putBack(),
 		when(!h.leaves1x(), repairNode(h.To, `"$NEW"`))) // in the mode of 1.x, a gRPC client would keep other nodes from changing theirs
 
 	return s.run(EachNode, s.define(h.function("upgrade_node"), h.checkFolders(), unless("was_stopped", stop), start))
+}
+
+func (s *step) sayHowToTry(function string) {
+	s.say("For the trial alone, which needs no backup and stops nothing, enter `%s`.", function)
 }
 
 func (h hop) describeReplacement() string {
@@ -97,6 +105,7 @@ func (h hop) describeReplacement() string {
 		when(leavesLogs && !h.IsCluster, freeze),
 		when(h.needsPreparation(), preparation),
 		h.oneByOne(),
+		when(h.putBack() != "", "It then puts back the persistent instances, settings and switches, which a single server loses in this step."),
 		when(!h.IsCluster, "Clients get no answers meanwhile.")), " ")
 }
 
@@ -156,6 +165,7 @@ func (h hop) restart() *step {
 		h.checkFolders(),
 		"require "+h.name("compared"),
 		"require_on_node replaced",
+		`has_no_unit_for "$OLD" "$NEW" `+h.name("units"),
 		unless("require_on_node stopped-for-restart", stop),
 		h.startNew(),
 		repairNode(h.To, `"$NEW"`)))

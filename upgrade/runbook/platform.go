@@ -13,9 +13,12 @@ const (
 	Distributions Platform = ""            // unpacked official releases
 	Compose       Platform = "compose"     // official images in Docker Compose
 	StatefulSet   Platform = "statefulset" // official images on Kubernetes
+
+	// Move is no platform: its runbook leads from any platform to new servers.
+	Move Platform = "move"
 )
 
-// Platforms has all platforms.
+// Platforms has all platforms of an upgrade in place.
 var Platforms = []Platform{Distributions, Compose, StatefulSet}
 
 // OtherPlatforms is a sentence that leads from the runbook for distributions to the others.
@@ -41,7 +44,7 @@ func (p Platform) installation() string {
 }
 
 // instructions say where to paste the blocks.
-func (p Platform) instructions() string {
+func (p Platform) instructions(hasOthers bool) string {
 	const (
 		paste    = "Paste the blocks into sh or bash on Linux, in their order"
 		database = "the clients of MySQL if you use a database."
@@ -56,9 +59,9 @@ func (p Platform) instructions() string {
 			"or Flux. " + paste + ", on a machine that has `nacos-tck`, `kubectl`, `curl`, and " + database
 	}
 
-	return "This runbook is for unpacked releases. " + OtherPlatforms + " Copy this folder and `nacos-tck` to each node. " + paste +
+	return "This runbook is for unpacked releases. " + when(hasOthers, OtherPlatforms+" ") + "Copy this folder and `nacos-tck` to each node. " + paste +
 		". The first line of a block says where: on each node, or once, on a machine that has " + database +
-		" With a service manager, stop it from restarting the nodes first."
+		" With a service manager, stop it from restarting the nodes first; a command asks you to change its files."
 }
 
 // beforeRetry says what another attempt needs apart from new backups.

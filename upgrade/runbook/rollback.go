@@ -54,7 +54,7 @@ func (h hop) returnFolders(s *step) {
 
 	if h.refusesOldNodes() {
 		s.say(stopAllFirst).run(EachNode, stop)
-		s.say("When all have stopped, start them:").run(AfterAllNodes, s.define(h.function("start_returned"), start))
+		s.say("When all have stopped, start them:").run(AfterAllNodes, s.define(h.function("start_returned"), start, h.checkUnitsOfRollback()))
 	} else {
 		if h.IsCluster {
 			s.say("Leave out the nodes that you have not stopped. %s", h.oneByOne())
@@ -63,7 +63,8 @@ func (h hop) returnFolders(s *step) {
 			unless("require_on_node returned", stop),
 			start,
 			`await_node "$OLD" `+h.oldVersion,
-			when(h.IsCluster, "wait_for "+h.checkHealth())))
+			when(h.IsCluster, "wait_for "+h.checkHealth()),
+			h.checkUnitsOfRollback()))
 	}
 }
 
@@ -125,7 +126,12 @@ func (h hop) startRestoredFolder(s *step) {
 		h.checkFolders(),
 		"require "+h.name("loaded"),
 		"require_on_node restored",
-		`start_node "$OLD"`))
+		`start_node "$OLD"`,
+		h.checkUnitsOfRollback()))
+}
+
+func (h hop) checkUnitsOfRollback() string {
+	return `has_no_unit_for "$NEW" "$OLD" ` + h.name("units-back")
 }
 
 func (h hop) describeLoading() string {

@@ -50,6 +50,10 @@ type Runbook struct {
 	RanOnMySQL bool
 	// Differences say how the rehearsal was unlike the deployment.
 	Differences []string
+	// Fitting has the runbooks to save. It is nil for those of all Platforms.
+	Fitting []Platform
+	// Users and Clients are what a move must care for, as far as the servers have shown them. Users lacks the administrator nacos.
+	Users, Clients []string
 	// Assumptions say what a runbook without a rehearsal takes for granted.
 	Assumptions []string
 }
@@ -61,6 +65,8 @@ type step struct {
 	blocks []string
 	// commands has the text of each block of commands, and functions the definitions of the generated functions.
 	commands, functions []string
+	// mentioned has the shared functions that only the text calls.
+	mentioned []string
 }
 
 func newStep(title string) *step { return &step{title: title} }
@@ -72,14 +78,16 @@ func (s *step) say(format string, args ...any) *step {
 
 // The first line of each block of commands says where to paste it.
 const (
-	EachShell     = "# In each shell"
-	Once          = "# Once"
-	EachNode      = "# On each node"
-	EachHost      = "# On each Docker host"
-	AfterAllNodes = "# On each node, after the block before has passed on all nodes"
-	SecondShell   = "# Once, in a second shell"
-	AfterLoss     = "# Once, and only if the comparison has found a loss"
-	BeforeRetry   = "# Once, and only before another attempt"
+	EachShell       = "# In each shell"
+	Once            = "# Once"
+	EachNode        = "# On each node"
+	EachHost        = "# On each Docker host"
+	AfterAllNodes   = "# On each node, after the block before has passed on all nodes"
+	SecondShell     = "# Once, in a second shell"
+	AfterLoss       = "# Once, and only if the comparison has found a loss"
+	WithoutDatabase = "# Once, and only if NEW_DB is empty"
+	OnTheWayBack    = "# Once, and only on the way back"
+	BeforeRetry     = "# Once, and only before another attempt"
 )
 
 // run adds a block with one command.
@@ -148,19 +156,46 @@ func nameOf(version string) string {
 
 func (h Hop) title() string { return nameOf(h.From) + " → " + nameOf(h.To) }
 
-// Markdown returns the whole runbook. result is that of the rehearsal.
-func (r Runbook) Markdown(result string) string {
-	path := nameOf(r.Hops[0].From)
+func (r Runbook) title() string {
+	if m := r.asMove(); r.Platform == Move {
+		return "a move from Nacos " + nameOf(m.from) + " to new servers of " + nameOf(m.to)
+	}
+
+	path := "Nacos " + nameOf(r.Hops[0].From)
 	for _, h := range r.Hops {
 		path += " → " + nameOf(h.To)
 	}
-	blocks := []string{"# Runbook: Nacos " + escape(path), escape(result)}
+	return path
+}
+
+// allSteps returns the steps and the rollbacks of the runbook.
+func (r Runbook) allSteps() (all []*step) {
+	if r.Platform == Move {
+		return r.asMove().steps()
+	}
+
+	for _, h := range r.hops() {
+		all = slices.Concat(all, h.steps(), h.rollbacks())
+	}
+	return all
+}
+
+// Markdown returns the whole runbook. result is that of the rehearsal.
+func (r Runbook) Markdown(result string) string {
+	blocks := []string{"# Runbook: " + escape(r.title()), escape(result)}
 	if len(r.Differences) > 0 {
 		list := "The rehearsal differed from your deployment:\n"
 		for _, d := range r.Differences {
 			list += "\n- " + escape(d)
 		}
 		blocks = append(blocks, list)
+	}
+
+	for _, assumption := range r.Assumptions {
+		blocks = append(blocks, "Assumed: "+escape(assumption))
+	}
+	if r.Platform == Move {
+		return strings.Join(append(blocks, r.asMove().blocks()...), "\n\n") + "\n"
 	}
 
 	var body []string
@@ -174,10 +209,6 @@ func (r Runbook) Markdown(result string) string {
 			body = append(body, "### "+s.title)
 			body = append(body, s.blocks...)
 		}
-	}
-
-	for _, assumption := range r.Assumptions {
-		blocks = append(blocks, "Assumed: "+escape(assumption))
 	}
 
 	blocks = append(blocks, "## Before you begin")
@@ -198,7 +229,7 @@ func (r Runbook) Outline() (lines []string) {
 
 // SQL returns the changes of the database, between two comments for each hop.
 func (r Runbook) SQL() string {
-	text := "-- The changes of a MySQL database. They only add and widen. Apply each step before its first node is replaced.\n"
+	text := sqlBeginning + " They only add and widen. Apply each step before its first node is replaced.\n"
 	for i, h := range r.Hops {
 		text += fmt.Sprintf("\n-- Step %d: %s to %s\n", i+1, nameOf(h.From), nameOf(h.To))
 		for _, statement := range h.Schema {

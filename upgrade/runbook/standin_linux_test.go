@@ -204,6 +204,9 @@ func (n *standIn) routes() http.Handler {
 			return n.read("content")
 		})
 	}
+	for _, path := range []string{"/v1/auth/users", "/v3/admin/core/namespace/list"} {
+		secured(at(path), func(*http.Request) any { return "ok" })
+	}
 	open(v.GetState(), func(*http.Request) any { return object{"version": n.version} })
 	open(v.GetReadiness(), func(*http.Request) any { return "ok" })
 	secured(v.GetMetrics(), func(*http.Request) any { return object{"status": cmp.Or(n.read("status"), "UP")} })

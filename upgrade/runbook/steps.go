@@ -84,9 +84,12 @@ func (h hop) requireBackups(further ...string) string {
 }
 
 func (h hop) newPorts() []string {
+	main := h.mainPort()
+
 	return nonEmpty(
-		when(h.crosses("2.0.0"), "- The main port + 1000 (9848) for clients, also on load balancers, as plain TCP."),
-		when(h.leaves1x(), "- The main port + 1001 (9849) between the nodes. They still need the main port, and the main port - 1000 (7848)."),
+		when(h.crosses("2.0.0"), fmt.Sprintf("- The main port + 1000 (%d) for clients, also on load balancers, as plain TCP.", main+1000)),
+		when(h.leaves1x(), fmt.Sprintf(
+			"- The main port + 1001 (%d) between the nodes. They still need the main port, and the main port - 1000 (%d).", main+1001, main-1000)),
 		when(h.crosses("3.0.0"), "- Port 8080 for the people who use the console. If a node has another program there, set `nacos.console.port`."))
 }
 
@@ -106,11 +109,17 @@ func (h hop) check() *step {
 	s.run(Once, s.define(h.function("compare"),
 		"at_all_nodes runs_version "+h.newVersion,
 		when(h.changesMode(), "wait_for at_all_nodes has_left_1x"),
+		when(!h.leaves1x(), h.repairHealth("compared")),
 		h.compare("compared")))
 
 	s.say("If items or fields such as tags are missing, this lists what can be put back. Add `--apply` to write that, and compare again.")
 
 	return s.run(AfterLoss, "tck snapshot restore "+h.snapshotFile()+` --target "$NODES" --update`)
+}
+
+// repairHealth returns the command for the known defect unhealthy-after-restart that precedes a comparison, or "".
+func (h hop) repairHealth(step string) string {
+	return when(release.Compare(h.To, "2.0.0") >= 0, "repair_health "+h.snapshotFile()+" "+h.name(step))
 }
 
 // compare returns the command that compares the nodes with the backup, and records that as a step.
@@ -119,22 +128,19 @@ func (h hop) compare(step string) string {
 }
 
 func (h hop) checkAgain() *step {
-	s := newStep("Compare again, and end the freeze").say("When each node has been restarted:")
+	s := newStep("Compare again, and end the freeze").say("Paste this when each node has been restarted.%s", when(h.repairHealth("done") != "",
+		" A start can make a persistent instance without a health check unhealthy. The command first registers such instances again."))
 	s.run(Once, s.define(h.function("finish"),
 		"require "+h.name("compared"),
 		"at_all_nodes runs_version "+h.newVersion,
 		h.checkHealth(),
 		h.resumeRollouts(`"$NEW"`),
+		h.repairHealth("done"),
 		h.compare("done")))
 
 	if h.Platform == StatefulSet {
 		s.say("The StatefulSet has its update strategy again. **Put the image, the probes and `JAVA_OPT` into your manifest or the values of your " +
 			"chart now**, or their next use would start the old version.")
-	}
-
-	if release.Compare(h.To, "2.0.0") >= 0 {
-		s.say("By the known defect `unhealthy-after-restart`, a restart can make persistent instances unhealthy although their cluster " +
-			"has no health check. Register such instances again.")
 	}
 
 	return s.say("Allow changes again. Restart one of your applications, and publish a change that it must get. "+

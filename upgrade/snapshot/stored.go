@@ -52,12 +52,16 @@ type UnlistedKind struct {
 }
 
 // UnlistedKinds returns the kinds that the server of the snapshot can have. A server that shows no API for betas has no gray releases.
-func (s Snapshot) UnlistedKinds() (kinds []UnlistedKind) {
+func (s Snapshot) UnlistedKinds() []UnlistedKind {
 	if s.Lacks(PartBetas) {
 		return nil
 	}
+	return UnlistedKindsOn(s.Version())
+}
 
-	for _, row := range unreadableOn(s.Version()) {
+// UnlistedKindsOn returns the kinds that a release can have.
+func UnlistedKindsOn(version string) (kinds []UnlistedKind) {
+	for _, row := range unreadableOn(version) {
 		if row.Served {
 			kinds = append(kinds, UnlistedKind{Name: row.Name, Rows: row.Count})
 		}

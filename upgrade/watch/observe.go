@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/upgrade/snapshot"
 	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/served"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -43,13 +44,16 @@ type Observer struct {
 	// keepsContents is true if the data from before is saved. began is when ReadData began to read it.
 	keepsContents bool
 	began         compare.Moment
+	// written is nil unless a rehearsal has written the data. wrongBefore has what the read before the upgrade has not shown of it.
+	written     *restore.Acknowledged
+	wrongBefore []compare.Change
 	// operator is nil unless a rehearsal has begun to change data.
 	operator *operator
 }
 
 // Observe reads what the nodes say about themselves before an upgrade.
 func Observe(ctx context.Context, run options, notify func(string)) (*Observer, State) {
-	o := &Observer{nodes: run.Nodes, freeze: run.Freeze, keepsContents: run.SnapshotDir != "", options: served.Options{
+	o := &Observer{nodes: run.Nodes, written: run.Written, freeze: run.Freeze, keepsContents: run.SnapshotDir != "", options: served.Options{
 		Options:     capture.Options{Rate: run.Rate, Skip: redact.IsOfTests, Progress: notify},
 		Unsupported: run.Unsupported, AllRequests: true,
 	}}
@@ -61,21 +65,28 @@ func Observe(ctx context.Context, run options, notify func(string)) (*Observer, 
 }
 
 // ReadData reads the data with which each stop is compared. It returns the items that clients do not get as they are stored.
-func (o *Observer) ReadData(ctx context.Context) (mismatches []string) {
+func (o *Observer) ReadData(ctx context.Context) (mismatches []string, wrong *WrongRead) {
 	o.endpoints = readEndpoints(ctx, o.nodes)
 	o.settings = readSettings(ctx, o.nodes)
 
 	o.began = compare.Now(ctx, o.nodes)
-	began := time.Now()
-	o.before = o.take(ctx, o.nodes, o.keepsContents)
-	o.readingTime = time.Since(began)
+	wrong, o.wrongBefore = awaitRightRead(ctx, secondReading, func() compare.Diff {
+		began := time.Now()
+		o.before = o.take(ctx, o.nodes, o.keepsContents)
+		o.readingTime = time.Since(began)
+
+		if o.written == nil {
+			return compare.Diff{}
+		}
+		return o.written.Losses(o.before)
+	})
 
 	o.options.Also = o.before.NamespaceIDs()
 	for _, u := range o.before.Unread() {
 		o.options.Progress("cannot compare " + snapshot.DescribeUnread(u))
 	}
 	o.tokens = holdTokens(ctx, o.nodes)
-	return first(o.before.Mismatches())
+	return first(o.before.Mismatches()), wrong
 }
 
 func (o *Observer) take(ctx context.Context, nodes []*fixtures.Target, withContents bool) snapshot.Snapshot {
@@ -147,9 +158,15 @@ const secondReading = 10 * time.Second
 // Stop reads the state after a step. It confirms losses by a second reading, because clients of the user may be on their way back.
 func (o *Observer) Stop(ctx context.Context) Stop {
 	const mostChanges = 100
+	began := time.Now()
+
 	s := o.compare(ctx)
 	if s.isInDoubt() && workload.Sleep(ctx, secondReading) {
+		wrong := s.Edited.Changes
 		s = o.compare(ctx)
+		if len(wrong) > 0 && len(s.Edited.Changes) == 0 {
+			s.WrongRead = &WrongRead{Items: wrongItems(wrong), Lasted: time.Since(began), HasHealed: true}
+		}
 	}
 	s.State = State{Nodes: o.Nodes(ctx), Groups: o.Groups(ctx)}
 	s.Stranded = stranded(s.Nodes, s.Data)
@@ -174,6 +191,7 @@ func (o *Observer) compare(ctx context.Context) Stop {
 	}
 	after := o.take(ctx, running, false)
 	d := compare.InUse(ctx, o.before, after, compare.Deployment{Node: running[0], Rate: o.options.Rate, IsFrozen: o.freeze, Began: o.began})
+	d = o.againstWritten(d, after)
 	endpoints := o.requiredEndpoints(ctx, running)
 	_, unknownEndpoints := noLongerRead(o.endpointsInUse(), endpoints, running)
 	unreadRoutes, unreadEndpoints := noLongerRead(o.endpoints, endpoints, running)

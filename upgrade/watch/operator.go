@@ -29,8 +29,8 @@ type operator struct {
 	// hasBetas is false unless the storage is known to take them in every release.
 	hasBetas bool
 	copied   *restore.Copy
-	// written is the state after the last round.
-	written snapshot.Snapshot
+	// written is what the servers have acknowledged in the last round.
+	written restore.Acknowledged
 }
 
 func newOperator(hasBetas bool) *operator {
@@ -74,13 +74,12 @@ func (o *operator) state(isUpdated bool) (s snapshot.Snapshot) {
 	return s
 }
 
-// takeRound changes the data, and reads the result for later comparisons, also if some writes have failed.
+// takeRound changes the data, also if some writes fail.
 func (o *operator) takeRound(ctx context.Context, nodes []*fixtures.Target) error {
 	// The updates follow even after a conflict, because they show the most common damage.
 	o.round++
 	notCreated := o.write(ctx, nodes, o.state(false), restore.Options{CatchUp: o.copied, HealthyInstances: restore.Delete})
 	notUpdated := o.write(ctx, nodes, o.state(true), restore.Options{Update: true})
-	o.written = o.read(ctx, nodes)
 
 	return cmp.Or(notCreated, notUpdated)
 }
@@ -93,6 +92,7 @@ func (o *operator) write(ctx context.Context, nodes []*fixtures.Target, s snapsh
 	}
 
 	applyErr := plan.Apply(ctx)
+	o.written.Add(plan)
 	if err := o.copied.Record(plan); err != nil {
 		return err
 	}
@@ -116,23 +116,13 @@ func (o *operator) read(ctx context.Context, nodes []*fixtures.Target) snapshot.
 	return s
 }
 
-// losses returns what has become of the last round. An item that is back after its deletion counts as changed.
+// losses returns what has become of the last round.
 func (o *operator) losses(ctx context.Context, nodes []*fixtures.Target) compare.Diff {
 	if o == nil {
 		return compare.Diff{}
 	}
 
-	d := compare.Snapshots(o.written, o.read(ctx, nodes)).Of(isData)
-	for i, c := range d.Changes {
-		if c.How == snapshot.New {
-			d.Changes[i] = compare.Change{Key: c.Key, How: snapshot.Changed, Count: 1, Reason: compare.Unexplained, Detail: "it is back"}
-		}
-	}
-
-	return compare.Diff{
-		Changes:        slices.DeleteFunc(d.Changes, func(c compare.Change) bool { return !c.IsLoss() }),
-		DisagreedAfter: d.DisagreedAfter,
-	}
+	return o.written.Losses(o.read(ctx, nodes)).Of(isData)
 }
 
 // Edit is one round of the changes of an operator.
@@ -140,6 +130,8 @@ type Edit struct {
 	Version string `json:"version"`
 	// Problem is empty if all writes have worked.
 	Problem string `json:"problem,omitempty"`
+	// WrongRead is nil if the first read has shown all that was acknowledged.
+	WrongRead *WrongRead `json:"wrongRead,omitempty"`
 }
 
 // edit lets the operator of a rehearsal work on the version that the nodes have now.
@@ -151,15 +143,24 @@ func (r *runner) edit(ctx context.Context) {
 	}
 
 	r.scenario.ShowProgress("creating, updating and deleting data, as an operator does")
-	if r.observer.operator == nil {
+	isBeforeUpgrade := r.observer.operator == nil
+	if isBeforeUpgrade {
 		r.observer.operator = newOperator(r.observer.before.About().Storage == snapshot.ExternalStorage)
 		_ = r.observer.operator.takeRound(ctx, r.Nodes) // it makes the items that the next round updates and deletes
 	}
+	o := r.observer.operator
 
 	edit := Edit{Version: release.Name(version)}
-	if err := r.observer.operator.takeRound(ctx, r.Nodes); err != nil {
+	if err := o.takeRound(ctx, r.Nodes); err != nil {
 		edit.Problem, _, _ = strings.Cut(err.Error(), "\n")
 	}
+
+	var unseen []compare.Change
+	edit.WrongRead, unseen = awaitRightRead(ctx, healingTime, func() compare.Diff { return o.losses(ctx, r.Nodes) })
+	if isBeforeUpgrade { // the upgrade cannot lose what the old version has never shown
+		o.written.Forget(unseen)
+	}
+
 	if ctx.Err() == nil {
 		r.rec.Fact(EventEdit, edit)
 	}

@@ -46,6 +46,8 @@ type Start struct {
 	// Snapshot is the file with the data from before the upgrade, or empty. IsSaved is true if the run has written that file.
 	Snapshot string `json:"snapshot,omitempty"`
 	IsSaved  bool   `json:"saved,omitempty"`
+	// WrongRead is set if the old servers of a rehearsal did not at once show the data that they had acknowledged.
+	WrongRead *WrongRead `json:"wrongRead,omitempty"`
 	// Unwritten counts the items of a snapshot that the old servers of a rehearsal do not have.
 	Unwritten string `json:"unwritten,omitempty"`
 }
@@ -101,6 +103,8 @@ type Stop struct {
 	DataSymptoms []reports.Symptom `json:"dataSymptoms,omitempty"`
 	// Edited has the losses among the last changes that the operator of a rehearsal has made.
 	Edited compare.Diff `json:"edited,omitzero"`
+	// WrongRead is set if only the first of two comparisons has missed some of those changes.
+	WrongRead *WrongRead `json:"wrongRead,omitempty"`
 	// Lost, Changed, Republished and NoLongerShown count all items with that fate: "1 of 3 configurations". Kept counts the others.
 	Lost          string `json:"lost,omitempty"`
 	Changed       string `json:"changed,omitempty"`

@@ -82,7 +82,7 @@ func (w Watcher) Record(ctx context.Context, scenario chaos.UpgradeScenario, upg
 		}
 		// The data is read last, so that clients have little time to change it before the upgrade.
 		scenario.ShowProgress("reading the data of the servers")
-		start.Mismatches = observer.ReadData(ctx)
+		start.Mismatches, start.WrongRead = observer.ReadData(ctx)
 		if ctx.Err() != nil {
 			return nil
 		}

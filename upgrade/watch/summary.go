@@ -49,6 +49,9 @@ func (r *Record) Statements() (all []reports.Statement) {
 	if lines := r.failedEdits(); len(lines) > 0 {
 		add("upgrade-edits", reports.StatementWarning, "Not shown: whether all changes of operators survive. Some writes have failed.", lines)
 	}
+	if lines := r.wrongReads(); len(lines) > 0 {
+		add("upgrade-wrong-reads", reports.StatementWarning, "Reads did not show data that the servers had acknowledged.", lines)
+	}
 	if lines := r.failedRepairs(); len(lines) > 0 {
 		add("upgrade-repairs", reports.StatementWarning, "The repair of "+hiddenUpdate+" has failed, and may do so in the runbook too.", first(lines))
 	}

@@ -11,6 +11,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
@@ -33,6 +34,16 @@ type rehearsed struct {
 	// then is the version of a second step, or "".
 	then   string
 	faults []string
+	// throughProxy may be nil. It changes what the run gets of the nodes.
+	throughProxy func(context.Context, []*fixtures.Target) []*fixtures.Target
+	nodes        []*fixtures.Target
+}
+
+func (c *rehearsed) Nodes() []*fixtures.Target {
+	if c.nodes != nil {
+		return c.nodes
+	}
+	return c.Cluster.Nodes()
 }
 
 func (c *rehearsed) CanInject(f cluster.Fault) error {
@@ -63,6 +74,12 @@ func (c *rehearsed) rehearse(t *testing.T, servers inprocess.Options) (run *repo
 			return
 		}
 		defer c.Close()
+
+		if c.throughProxy != nil {
+			proxies, stop := context.WithCancel(ctx)
+			defer stop()
+			c.nodes = c.throughProxy(proxies, c.Cluster.Nodes())
+		}
 
 		o := chaos.Options{Cluster: c, Period: chaos.ExplorePeriod, Wait: time.Minute, Path: []cluster.UpgradeStep{{Version: servers.Upgrade}}}
 		o.Watcher = watch.Watcher{}

@@ -5,6 +5,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/upgrade/snapshot/restore"
 )
 
 // Watcher implements chaos.Watcher. Its fields only matter for the recording, so the zero value evaluates any stored upgrade.
@@ -18,6 +19,8 @@ type Watcher struct {
 	SnapshotDir string
 	// Unwritten counts the items that the servers of a rehearsal should have had, and did not get: "2 configurations".
 	Unwritten string
+	// Written is the data that those servers did get. It may be nil.
+	Written *restore.Acknowledged
 	// Rate limits the requests per second and node that read the data of the user, before and after an upgrade. 0 is no limit.
 	Rate int
 }

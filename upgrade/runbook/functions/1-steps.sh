@@ -114,11 +114,31 @@ prepare_cluster() (
 
 # Makes the node of a folder list what operators have set for persistent instances, which it can hide after a start.
 repair_node() (
-  process=$(the_process "$1") || exit
+  process=$(the_process "$1") && wait_for can_log_in "$URL" || exit
   tck upgrade repair --target "$URL" ||
     fail "The node serves, but may list old weights and disabled instances. Remove the cause above, and paste the block again."
   age=$(sed 's/.*) //' "/proc/$process/stat" | awk -v now="$(cut -d ' ' -f 1 /proc/uptime)" '{ print int(now - $20 / 100) + 1 }')
   echo "OK: if this node had old values, clients could see them for less than $age s, the time since its start"
+)
+
+# put_back FILE STEP puts back the items and the fields of a snapshot that the nodes lack. It does that once, so that it does not bring
+# back what you delete later.
+put_back() (
+  require "$2" 2>/dev/null && exit
+  [ -f "$WORK/$1" ] || fail "Expected the snapshot $WORK/$1. Copy it from the machine that has made it."
+  wait_for at_all_nodes can_log_in || exit
+  tck snapshot restore "$1" --target "$NODES" --update --apply
+  case $?,${UNREAD-} in
+    0,* | 2,accept) verified "$2" ;;
+    *) fail "Not all data is back. Do what the lines above say, and paste the block again. To go on without it, enter: verified $2" ;;
+  esac
+)
+
+# repair_health FILE STEP registers the instances of a snapshot again that a start has made unhealthy. Once the step is verified, the freeze
+# may have ended, and an instance may be unhealthy on purpose.
+repair_health() (
+  require "$2" 2>/dev/null && exit
+  tck upgrade repair --target "$NODES" --snapshot "$1" || echo "WARNING: the repair has failed. The comparison shows whether that matters."
 )
 
 # compare_with FILE STEP compares the nodes with a snapshot.

@@ -83,6 +83,16 @@ is_ready() (
   serves
 )
 
+# Demands that ADMIN is an administrator at a URL. A node serves before it has loaded its users, and loads them every 15 s.
+can_log_in() (
+  [ -n "${ADMIN-}" ] || exit 0
+  connect_to "$1"
+  route=v1/auth/users
+  [ "$api" = v1 ] || route=v3/admin/core/namespace/list
+  send "$url/$route?search=accurate&pageNo=1&pageSize=1" >/dev/null ||
+    fail "$ADMIN cannot log in as an administrator at $url. Check ADMIN and its password."
+)
+
 # Demands that a node serves, sees all nodes as UP, and knows a leader and no error for each Raft group.
 is_healthy_member() (
   connect_to "$1"

@@ -120,3 +120,15 @@ await_node() (
     fail "The node does not serve. Read $1/logs/start* and $1/logs/nacos.log, and paste the block again or roll back."
   echo "OK: Nacos $2 serves at $URL"
 )
+
+# has_no_unit_for LEFT_FOLDER FOLDER STEP demands that no service manager would start the node in the folder that it has left.
+has_no_unit_for() (
+  require "$3" 2>/dev/null && exit
+  set +f
+  left=$(readlink -f "$1")
+  files=$(grep -RlsF -e "${1%/}/bin/startup.sh" -e "$left/bin/startup.sh" -e "${1%/}/target/nacos-server.jar" -e "$left/target/nacos-server.jar" \
+    ${UNITS:-/etc/systemd/system /usr/lib/systemd/system /etc/init.d /etc/rc.local /etc/supervisor* $HOME/.config/systemd/user})
+  [ -z "$files" ] ||
+    fail "The next start of this machine would start the node in $1, on old data. Replace that folder by $2 in:" $files \
+      "- Then run systemctl daemon-reload, and paste the block again. If those files are not in use, enter: verified $3"
+)

@@ -34,7 +34,7 @@ set_property() (
 
 # copy_property OLD_NAME NEW_NAME also sets a value of the draft under its new name, unless you have set that name yourself.
 copy_property() (
-  [ -z "$(property "$OLD/conf/application.properties" "$2")" ] || exit 0
+  [ -z "$(property "${OLD-}/conf/application.properties" "$2" 2>/dev/null)" ] || exit 0
   [ -z "${drafted_profile-}" ] || [ -z "$(property "$drafted_profile" "$2")" ] || exit 0
   value=$(property "$NEW/conf/draft" "$1") || exit
   [ -z "$value" ] || set_property "$2" "$value"

@@ -137,11 +137,11 @@ func (w *writer) keepUnplanned(first, later *Plan) {
 	}
 
 	for _, s := range later.Steps {
-		// The health of an instance counts only once the restore has turned off the check of its cluster.
-		isOfHealth := slices.Equal(s.Fields, []string{snapshot.HealthyAttribute})
 		isUnplanned := !isPlanned[s.Key] && first.present[s.Key].Count > 0
 		isUnsaved := first.options.SaveBackup != nil && s.overwrites() && !first.replaced.has(s.Key) && !w.written[s.Key]
-		if (isUnplanned || isUnsaved) && !isOfHealth && w.failed[s.Key] == nil {
+
+		// The health of an instance counts only once the restore has turned off the check of its cluster.
+		if (isUnplanned || isUnsaved) && !s.isOfHealth() && w.failed[s.Key] == nil {
 			w.kept[s.Key] = true
 		}
 	}

@@ -53,6 +53,7 @@ type planner struct {
 	// lacksPasswords is true for a snapshot that was taken without contents.
 	lacksPasswords bool
 	mayUpdate      bool
+	onlyHealth     bool
 	// missing and changed are the losses on which all nodes agree. created has what an earlier round of this restore has written.
 	missing, changed, created map[snapshot.Key]bool
 	// disputed has what each node shows of the persistent instances on which they disagree.

@@ -32,6 +32,8 @@ type Options struct {
 	Only []string
 	// Update puts back the fields that an item on the server has lost.
 	Update bool
+	// OnlyHealth makes no other write than this: an instance without a health check that is no longer healthy is registered again.
+	OnlyHealth bool
 	// CatchUp, unless it is nil, also brings the changes and deletions since that copy.
 	CatchUp *Copy
 	// IsSameSource confirms that the snapshot is of the cluster of that copy, even if it lacks most of the copied items.
@@ -112,7 +114,7 @@ func newPlan(ctx context.Context, source snapshot.Snapshot, nodes []*fixtures.Ta
 	r := &Plan{Diff: compare.Snapshots(wanted, found), source: source, wanted: wanted, nodes: nodes, options: o}
 	p := planner{
 		Client: client.New(nodes[0], o.Rate), found: found, mayUpdate: o.Update, healthy: o.HealthyInstances, undone: replacementsIn(source),
-		missing: map[snapshot.Key]bool{}, changed: map[snapshot.Key]bool{}, created: created,
+		missing: map[snapshot.Key]bool{}, changed: map[snapshot.Key]bool{}, created: created, onlyHealth: o.OnlyHealth,
 	}
 	defer p.Close()
 	if err := p.ChooseVersion(ctx); err != nil {
@@ -138,6 +140,9 @@ func newPlan(ctx context.Context, source snapshot.Snapshot, nodes []*fixtures.Ta
 	}
 	p.plan(wanted)
 	p.dropDoubtfulSteps(wanted)
+	if o.OnlyHealth {
+		p.steps = slices.DeleteFunc(p.steps, func(s Step) bool { return !s.isOfHealth() })
+	}
 	r.moved = p.movedInstances(source)
 	p.deletions(wanted, o.Only, r.moved)
 	if source.IsBackup() {

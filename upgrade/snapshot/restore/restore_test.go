@@ -276,3 +276,51 @@ func TestWhichFailedWritesAreRepeatedOrStopARestore(t *testing.T) {
 		})
 	}
 }
+
+func TestOnlyAnInstanceThatHasLostItsHealthIsRegisteredAgain(t *testing.T) {
+	for name, c := range map[string]struct {
+		wanted, server string
+		writes         int
+	}{
+		"made unhealthy":        {instance("weight: 3") + "\n" + config("x"), instance("weight: 3, healthy: false"), 1},
+		"also changed":          {instance("weight: 3"), instance("weight: 4, healthy: false"), 0},
+		"made healthy":          {instance("healthy: false"), instance("weight: 1"), 0},
+		"missing on the server": {instance("weight: 3"), "", 0},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			g := NewWithT(t)
+			nodes := start(t, "", c.server)
+
+			plan := planOf(t, parse(t, c.wanted), nodes, Options{OnlyHealth: true})
+			g.Expect(plan.Steps).To(HaveLen(c.writes), name)
+			g.Expect(plan.Apply(t.Context())).To(Succeed(), name)
+
+			left := planOf(t, parse(t, c.wanted), nodes, Options{}).Diff.Of(func(k snapshot.Kind) bool { return k == snapshot.Instance })
+			g.Expect(left.HasLoss()).To(Equal(c.writes == 0), name)
+		})
+	}
+}
+
+func TestADeletionIsExpectedAlsoAfterLaterRestores(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		nodes := start(t, "", "")
+		record := recordIn(t, t.TempDir())
+
+		with := func(configs string) snapshot.Snapshot {
+			return parse(t, "configs: [{content: x, dataId: stays}, {content: x, dataId: stays-too}, "+configs+"]")
+		}
+
+		var written Acknowledged
+		for _, dataID := range []string{"a", "b", "c"} {
+			plan := planOf(t, with("{content: x, dataId: "+dataID+"}"), nodes, Options{CatchUp: record})
+			g.Expect(plan.Apply(t.Context())).To(Succeed())
+			g.Expect(record.Record(plan)).To(Succeed())
+			written.Add(plan)
+		}
+
+		g.Expect(written.Losses(with("{content: x, dataId: c}")).Changes).To(BeEmpty())
+		g.Expect(written.Losses(with("{content: x, dataId: c}, {content: x, dataId: a}")).Changes).To(
+			ConsistOf(HaveField("Detail", "it is back")))
+	})
+}

@@ -76,7 +76,8 @@ func (p *planner) instance(id api.Service, s seed.Service, i seed.Instance) {
 	if p.is1x {
 		setHealth = p.API.SetHealth(request, generic.Deref(i.Healthy, true))
 	}
-	if p.created[key] && p.changed[key] && isSameButForHealth(p.wanted[key], p.present[key]) && !maps.Equal(was, is) {
+	maySetHealth := p.created[key] || (p.onlyHealth && was[snapshot.HealthyAttribute] == "")
+	if maySetHealth && p.changed[key] && isSameButForHealth(p.wanted[key], p.present[key]) && !maps.Equal(was, is) {
 		// The default check has probed the instance before its cluster got the checker NONE.
 		p.change(key, []string{snapshot.HealthyAttribute}, is, setHealth)
 		return
@@ -95,6 +96,8 @@ func (p *planner) instance(id api.Service, s seed.Service, i seed.Instance) {
 		step.then = setHealth
 	}
 }
+
+func (s Step) isOfHealth() bool { return slices.Equal(s.Fields, []string{snapshot.HealthyAttribute}) }
 
 // ephemeralSettings plans what operators had set for the ephemeral instances whose clients have registered again.
 func (p *planner) ephemeralSettings(id api.Service, s seed.Service) {

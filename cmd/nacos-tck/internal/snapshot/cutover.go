@@ -179,7 +179,7 @@ func (c Command) readClusters(ctx context.Context, oldURLs, newURLs string) (fou
 		}
 		capture.AddInventory(ctx, found.Old, t.All(), c.Options)
 		if c.OldDatabase == nil {
-			found.Unlisted = cutover.CountInEmbeddedStorage(ctx, found.Old, t.HTTPOptions())
+			found.Unlisted, found.UnlistedNames = cutover.CountInEmbeddedStorage(ctx, found.Old, t.HTTPOptions())
 		}
 
 		return exit.Default(reports.ExitInterrupted, ctx.Err())

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -13,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
@@ -54,10 +56,10 @@ if it is not known whether a version starts with the files of --home.
 	flags := c.Flags()
 	flags.StringVar(&f.to, "to", "", "new `version`: 3.0.3")
 	flags.StringVar(&f.from, "from", "", "old `version`; default: the version of --target, --snapshot or the image in --home")
-	flags.StringArrayVar(&f.homes, "home", nil, "`path` of a node's directory, a Compose file or a Kubernetes manifest; repeat it to merge files")
+	flags.StringArrayVar(&f.homes, "home", nil, "`path` of a node's directory or unit, a Compose file or a Kubernetes manifest; repeat it to merge files")
 	flags.StringVar(&f.schema, "schema", "", "`file` with the tables of the database, from mysqldump --no-data")
 	flags.StringVar(&f.snapshot, "snapshot", "", "`file` of nacos-tck snapshot with the data to try; default: the data of --target")
-	flags.StringVar(&f.runbook, "runbook", "", "write runbook.md with its functions and SQL to a `directory`")
+	flags.StringVar(&f.runbook, "runbook", "", "write the runbook that fits, with its functions and SQL, to a `directory`")
 	flags.IntVar(&f.rate, "read-rate", capture.DefaultRate, "most `requests` per second while the data of --target is read; 0 for no limit")
 	flags.BoolVar(&f.json, "json", false, "print JSON")
 	flags.BoolVar(&f.trialSettings, "trial-settings", false, "for the functions of a runbook: print the settings for a trial")
@@ -127,6 +129,7 @@ func (f *checkFlags) run(c *cobra.Command) error {
 		return exit.Defect(err)
 	}
 
+	p.Command = f.command(c)
 	written := ""
 	if f.runbook != "" {
 		written, err = f.writeRunbook(&p, d)
@@ -159,6 +162,19 @@ func (f *checkFlags) run(c *cobra.Command) error {
 		_, err = fmt.Fprintf(c.OutOrStdout(), "%s%sChecked with %s.\n", text, written, cli.ThisTool().Title())
 	}
 	return cmp.Or(exit.Defect(err), exit.With(code, nil))
+}
+
+// command returns the command line that repeats the check, without the secrets of a login.
+func (f *checkFlags) command(c *cobra.Command) string {
+	words := append([]string{"nacos-tck upgrade check"}, cli.GivenFlags(c, "from", "to", "schema", "snapshot")...)
+	for _, home := range f.homes {
+		words = append(words, "--home", plaintext.ShellWord(home))
+	}
+
+	if f.target.IsReference() {
+		return strings.Join(words, " ")
+	}
+	return f.target.Command(words...)
 }
 
 // versionOfImages returns the version that all containers of a home have in their tags.

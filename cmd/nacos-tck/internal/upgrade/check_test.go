@@ -34,7 +34,7 @@ func TestTheRecommendedPathPassesWithItsRunbook(t *testing.T) {
 		g, dir := NewWithT(t), filepath.Join(t.TempDir(), "new")
 		output, err := check(t, "--from", path[0], "--to", path[1])
 		g.Expect(exit.Code(err)).To(Equal(reports.ExitFailed))
-		g.Expect(output).To(And(ContainSubstring("Add --runbook DIR"), ContainSubstring("Or move to a new cluster")))
+		g.Expect(output).To(And(ContainSubstring("upgrade check --from "+path[0]+" --to "+path[1]+" --runbook plan"), ContainSubstring("Or move to a new cluster")))
 
 		for range 2 {
 			output, err = check(t, "--from", path[0], "--to", path[1], "--runbook", dir)
@@ -43,13 +43,14 @@ func TestTheRecommendedPathPassesWithItsRunbook(t *testing.T) {
 		g.Expect(strings.Count(output, "\n")).To(BeNumerically("<=", 26), output)
 		g.Expect(os.ReadFile(dir + "/runbook-compose.md")).To(ContainSubstring("docker compose"))
 		g.Expect(os.ReadFile(dir + "/functions-statefulset.sh")).To(ContainSubstring("kubectl"))
+		g.Expect(os.ReadFile(dir + "/runbook-move.md")).To(ContainSubstring("finish_move"))
 		g.Expect(os.ReadFile(dir + "/functions.sh")).To(ContainSubstring("copy_data 'protocol/raft/*/log'"))
 
 		text, _ := os.ReadFile(dir + "/runbook.md")
 		forward := regexp.MustCompile(`(?s)### Rollback.*?(\n## |$)`).ReplaceAllString(string(text), "")
 		pastes := strings.Count(forward, "# Once\n") + strings.Count(forward, "# Once, in a second") + 3*strings.Count(forward, "# On each node")
 		g.Expect(string(text)).To(ContainSubstring("NOT REHEARSED"))
-		g.Expect(strings.Count(string(text), "\n")).To(BeNumerically("<=", 305))
+		g.Expect(strings.Count(string(text), "\n")).To(BeNumerically("<=", 310))
 		g.Expect(pastes).To(BeNumerically("<=", 20))
 	}
 }
@@ -60,9 +61,15 @@ func TestARunbookLeavesOtherProblemsAndOtherFiles(t *testing.T) {
 	g.Expect(os.Mkdir(home+"/conf", 0o755)).To(Succeed())
 	g.Expect(os.WriteFile(home+"/conf/application.properties", nil, 0o644)).To(Succeed())
 
-	output, err := check(t, "--from", "2.0.4", "--to", "2.5.1", "--home", home, "--runbook", t.TempDir())
+	// The second plan knows that only a move fits, and removes the runbooks of the first.
+	dir := t.TempDir()
+	_, err := check(t, "--from", "2.0.4", "--to", "2.5.1", "--runbook", dir)
+	g.Expect(exit.Code(err)).To(Equal(reports.ExitExpected))
+
+	output, err := check(t, "--from", "2.0.4", "--to", "2.5.1", "--home", home, "--runbook", dir)
 	g.Expect(exit.Code(err)).To(Equal(reports.ExitFailed))
-	g.Expect(output).To(ContainSubstring("problem  Embedded storage"))
+	g.Expect(output).To(And(ContainSubstring("problem  Embedded storage"), ContainSubstring(filepath.Join(dir, "runbook-move.md"))))
+	g.Expect(filepath.Glob(dir + "/*")).To(ConsistOf(HaveSuffix("runbook-move.md"), HaveSuffix("functions-move.sh")))
 
 	g.Expect(os.WriteFile(home+"/schema.sql", []byte("mine"), 0o644)).To(Succeed())
 	_, err = check(t, "--from", "2.0.4", "--to", "2.5.1", "--runbook", home)
@@ -92,7 +99,7 @@ func TestAComposeFileIsEnoughForAPlanOnOneScreen(t *testing.T) {
 	output, err := check(t, "--home", home, "--to", "2.5.1", "--runbook", t.TempDir())
 	g.Expect(exit.Code(err)).To(Equal(reports.ExitExpected), output)
 	g.Expect(strings.Count(output, "\n")).To(BeNumerically("<=", 24), output)
-	g.Expect(output).To(MatchRegexp(`(?s)1.4.8 through.*NACOS_AUTH_ENABLE.*config_info_gray.*\nchange +A second registration.*\ndefect `))
+	g.Expect(output).To(MatchRegexp(`(?s)1.4.8 through.*NACOS_AUTH_ENABLE.*config_info_gray.*\nnext .*Changes for clients: [1-9]`))
 	g.Expect(output).NotTo(ContainSubstring("No problem was found"))
 
 	output, _ = check(t, "--home", home, "--to", "2.5.1", "--json")
@@ -144,6 +151,7 @@ func TestTheRunbookHasTheNamesOfTheFiles(t *testing.T) {
 		output, err := check(t, args...)
 		g.Expect(exit.Code(err)).To(Equal(reports.ExitFailed), "only the user can set the variables")
 		g.Expect(output).To(ContainSubstring(book))
+		g.Expect(filepath.Glob(dir + "/*.md")).To(HaveLen(1))
 		g.Expect(os.ReadFile(dir + "/0.yaml")).To(BeEquivalentTo(c.files[0]))
 
 		text, _ := os.ReadFile(filepath.Join(dir, book))

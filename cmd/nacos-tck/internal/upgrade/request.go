@@ -117,6 +117,7 @@ func (r *Run) prepareRehearsal(ctx context.Context, o *chaos.Options, servers *t
 
 	o.Path = servers.Path
 	r.watcher.Unwritten = r.rehearsal.Unwritten()
+	r.watcher.Written = r.rehearsal.Written()
 	r.rehearsal.Describe(&o.Header, r.WritesFiles)
 	return nil
 }

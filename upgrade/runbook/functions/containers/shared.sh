@@ -16,6 +16,14 @@ each_node() (
   done
 )
 
+# Withdraws the verification of a step for each node.
+withdraw_at_nodes() (
+  set -f
+  for node in ${NAMES-}; do
+    withdraw "$1-$node" || exit
+  done
+)
+
 # Demands that the node runs an image.
 runs_image() (
   found=$(running_image) || exit
@@ -95,6 +103,7 @@ await_container() (
 
 # Makes all nodes list what operators have set for persistent instances, which a node can hide after its start.
 repair_container() (
+  wait_for at_all_nodes can_log_in || exit
   tck upgrade repair --target "$NODES" ||
     fail "$NODE serves, but may list old weights and disabled instances. Remove the cause above, and paste the block again."
   age=$(($(date +%s) - $(date -d "$(start_time)" +%s) + 1))
