@@ -26,7 +26,7 @@ var (
 	// flagInSentence does not match the arguments of other programs, which are texts of their own.
 	flagInSentence = regexp.MustCompile(`[ (]--([a-z][a-z-]*[a-z])\b`)
 	// otherCommand matches texts that name the command which their flags belong to, parts of command lines, and style sheets.
-	otherCommand = regexp.MustCompile(`(nacos-tck|conformance|bench|chaos|upgrade|serve|list|curl|git|mysqldump) [^,.;:]*--|^. -|var\(--`)
+	otherCommand = regexp.MustCompile(`(nacos-tck|conformance|bench|chaos|upgrade|serve|list|curl|git|kubectl|mysqldump) [^,.;:]*--|^. -|var\(--`)
 )
 
 // flagsOf returns the flags of a command and of those below it.

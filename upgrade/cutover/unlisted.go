@@ -53,9 +53,7 @@ func CountInEmbeddedStorage(ctx context.Context, old snapshot.Snapshot, node wir
 
 		table, _, _ := strings.Cut(kind.Rows, " ")
 		if column, isNamed := variantColumns[table]; isNamed && counts[kind.Name] > 0 {
-			for _, row := range query("SELECT data_id, group_id, tenant_id, " + column + " AS variant FROM " + kind.Rows) {
-				names[kind.Name] = append(names[kind.Name], nameOfVariant(row))
-			}
+			names[kind.Name] = namesOfVariants(query("SELECT data_id, group_id, tenant_id, " + column + " AS variant FROM " + kind.Rows))
 		}
 	}
 
@@ -65,13 +63,17 @@ func CountInEmbeddedStorage(ctx context.Context, old snapshot.Snapshot, node wir
 // variantColumns has the column that tells the releases of one configuration apart, for each table that has such releases.
 var variantColumns = map[string]string{"config_info_tag": "tag_id", "config_info_gray": "gray_name", "config_info_beta": "'beta'"}
 
-func nameOfVariant(row any) string {
-	fields, _ := row.(map[string]any)
-	text := func(column string) string {
-		value, _ := fields[column].(string)
-		return value
+func namesOfVariants(rows []any) (names []string) {
+	for _, row := range rows {
+		fields, _ := row.(map[string]any)
+		namespace, _ := fields["TENANT_ID"].(string) // it can be null
+
+		if fields["DATA_ID"] != nil {
+			names = append(names, fmt.Sprintf("%q of %q in the group %q of the namespace %q",
+				fields["VARIANT"], fields["DATA_ID"], fields["GROUP_ID"], cmp.Or(namespace, "public")))
+		}
 	}
-	return fmt.Sprintf("%q of %q in the group %q of the namespace %q", text("VARIANT"), text("DATA_ID"), text("GROUP_ID"), cmp.Or(text("TENANT_ID"), "public"))
+	return names
 }
 
 // CountInDatabase counts in the external database of the old cluster. It refuses another database.

@@ -61,7 +61,7 @@ var (
 	// argumentOfSpring matches a word that a start script puts behind the jar.
 	argumentOfSpring = regexp.MustCompile(`^--\w+\.`)
 	collector        = regexp.MustCompile(`^-XX:\+Use(ConcMarkSweep|G1|Parallel|ParallelOld|Serial|Z)GC$`)
-	separateValue    = regexp.MustCompile(`(--add-(?:opens|exports))\s+`)
+	separateValue    = regexp.MustCompile(`(-add-(?:opens|exports))\s+`)
 )
 
 const ignoreUnrecognized = "-XX:+IgnoreUnrecognizedVMOptions"

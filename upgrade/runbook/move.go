@@ -239,7 +239,7 @@ func (m move) finish() *step {
 
 	commands := []string{"copy_to_new"}
 	for _, kind := range snapshot.UnlistedKindsOn(m.from) {
-		if strings.HasPrefix(kind.Name, "tag ") {
+		if kind.HasTags {
 			count := "if_only_tags " + shellWord(kind.Name) + " " + shellWord(kind.Rows) + " " + shellWord(m.from)
 			commands = append(commands, `flag=$(`+count+`) && set -- "$@" ${flag:+"$flag"}`)
 		}

@@ -18,7 +18,7 @@ type storedFields struct {
 	Of, Fields, Seed, Attributes []string
 	Status, Name, Count, Note    string
 	Since, Before                string
-	Served                       bool
+	Served, Tags                 bool
 }
 
 const statusUnreadable = "unreadable"
@@ -49,6 +49,8 @@ func unreadableOn(version string) []storedFields {
 type UnlistedKind struct {
 	// Rows is the part of an SQL statement after FROM.
 	Name, Rows string
+	// HasTags is true if the releases for a tag are among the rows.
+	HasTags bool
 }
 
 // UnlistedKinds returns the kinds that the server of the snapshot can have. A server that shows no API for betas has no gray releases.
@@ -63,7 +65,7 @@ func (s Snapshot) UnlistedKinds() []UnlistedKind {
 func UnlistedKindsOn(version string) (kinds []UnlistedKind) {
 	for _, row := range unreadableOn(version) {
 		if row.Served {
-			kinds = append(kinds, UnlistedKind{Name: row.Name, Rows: row.Count})
+			kinds = append(kinds, UnlistedKind{Name: row.Name, Rows: row.Count, HasTags: row.Tags})
 		}
 	}
 

@@ -6,6 +6,7 @@
 #   seed        where a snapshot has it
 #   name        how the output calls what is not compared
 #   served      clients get it, so a move loses something with it
+#   tags        its rows have the releases for a tag, which the runbook for a move can copy
 #   count       the rows that hold it, as the part of a statement after FROM
 #   since       the first release that the row applies to; before is the first one that it does not apply to
 #   attributes  what the comparison leaves out if a side has a release that the row applies to
@@ -76,6 +77,7 @@
   fields: [data_id, group_id, tenant_id, tag_id, app_name, content]
   status: unreadable
   name: tag variants
+  tags: true
   served: true
   count: config_info_tag
   before: 2.5.0
@@ -84,6 +86,7 @@
   fields: [gray_name, gray_rule]
   status: unreadable
   name: tag variants and gray releases by rule
+  tags: true
   served: true
   count: config_info_gray WHERE gray_name <> 'beta'
   since: 2.5.0

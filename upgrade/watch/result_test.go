@@ -123,7 +123,7 @@ func TestEachOutcomeHasItsSummaryAndItsCommands(t *testing.T) {
 				addCheck(run, "raft-groups", reports.Fail, "stopped", "no leader")
 			},
 			summary:  "2.2.3 → 2.5.1, 3 of 3 nodes. The damage showed only when the nodes restarted. Raft has stopped for naming.",
-			commands: []string{"upgrade check --target YOUR-NODES --to 2.5.1"},
+			commands: []string{"upgrade check --target YOUR-NODES --to 2.5.1 --runbook plan"},
 		},
 		"no snapshot restores ephemeral instances": {
 			change: func(r *Record, run *reports.Run) {
@@ -215,7 +215,7 @@ func TestEachOutcomeHasItsSummaryAndItsCommands(t *testing.T) {
 				rehearse(r, run)
 				addCheck(run, "availability", reports.Fail, "unavailable", "503")
 			},
-			summary: "2.2.3 → 2.5.1, 3 of 3 nodes. Failed:", commands: []string{"upgrade check --target YOUR-NODES --to 2.5.1"},
+			summary: "2.2.3 → 2.5.1, 3 of 3 nodes. Failed:", commands: []string{"upgrade check --target YOUR-NODES --to 2.5.1 --runbook plan"},
 		},
 		"an interrupted rehearsal": {
 			change: func(r *Record, run *reports.Run) {
