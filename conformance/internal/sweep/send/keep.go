@@ -2,6 +2,7 @@ package send
 
 import (
 	"context"
+	"math/rand/v2"
 	"regexp"
 	"slices"
 	"strings"
@@ -149,7 +150,10 @@ func (col *Collector) sendSuspects(ctx context.Context, cases []*testcase.Case) 
 			poll.Sleep(ctx, betweenHalves)
 		}
 
-		rounds.Go(func() { col.run.Round(ctx, suspects, LongWaits, col.keepAnd(col.count)) })
+		// In a fixed order, a fault of every second request would always meet the same cases, and maybe others on the old build.
+		shuffled := slices.Clone(suspects)
+		rand.Shuffle(len(shuffled), func(a, b int) { shuffled[a], shuffled[b] = shuffled[b], shuffled[a] })
+		rounds.Go(func() { col.run.Round(ctx, shuffled, LongWaits, col.keepAnd(col.count)) })
 	}
 	rounds.Wait()
 }
