@@ -49,7 +49,7 @@ configs: [{dataId: a, content: x}, {dataId: "a b", content: x}]`)
 		{
 			args: "upgrade --from 1.4 --via 2.0 --to 2.5 --nodes 1 --rollback --snapshot " + data, code: reports.ExitFailed,
 			says:    []string{"1.4.8 → 2.0.4 → 2.5.1 → back to 2.0.4", "Lost: 1 of 1 persistent instance.", "127.32.0.1:9 of mine"},
-			runbook: "**problem:** A single server loses the persistent instances",
+			runbook: "It then puts back the persistent instances",
 		},
 		{
 			args: "upgrade --from 1.4 --to 2.5 --nodes 1 --snapshot " + chinese, code: reports.ExitFailed,
