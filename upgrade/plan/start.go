@@ -70,7 +70,7 @@ func (u transition) isSeenRunning() bool { return u.isRecheck || (len(u.Nodes) >
 // mostUnexamined keeps the verdict within a few lines. The JSON has all.
 const mostUnexamined = 12
 
-// verdict says whether the servers start, and names what can stop them and was not examined.
+// verdict reports whether the servers start, and names what can stop them and was not examined.
 func (p *Plan) verdict() string {
 	if p.MustMove() {
 		return "An upgrade in place does not work."

@@ -33,7 +33,7 @@ const (
 	usualPort = 8848
 )
 
-// addresses returns those of the nodes, or examples.
+// addresses returns the addresses of the nodes, or examples if they are not known.
 func (d Deployment) addresses(home Home) []string {
 	switch {
 	case len(d.Addresses) > 0:

@@ -61,7 +61,7 @@ func (p report) workingWay(via []string, to string) string {
 	if len(stops) <= len(via) {
 		return move
 	}
-	return "Go through " + plaintext.JoinWithAnd(stops) + ". " + strings.Replace(move, "keeps the data", "also keeps the data", 1)
+	return "Go through " + plaintext.JoinWithAnd(stops) + ". " + move
 }
 
 func (p report) afterGoodRehearsal(watch string) steps {
