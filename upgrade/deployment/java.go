@@ -21,7 +21,7 @@ var (
 	heapSize = regexp.MustCompile(`^(\d{1,12})([kmg]?)$`)
 	// startSize matches a size with which Java can begin, and limitSize a limit that leaves room for Nacos.
 	startSize = regexp.MustCompile(`^([1-9]\d[mM]|` + largeSize + `)$`)
-	limitSize = regexp.MustCompile(`^` + largeSize + `$`)
+	limitSize = regexp.MustCompile(`^` + largeLimit + `$`)
 	// wrongSize matches a fraction, a unit of Kubernetes or Compose, and quotes that have become a part of the value.
 	wrongSize = regexp.MustCompile(`(?i)^(\d+\.\d+[kmg]?|[\d.]+[kmg](i|b|ib)|["']\d+[kmg]["'])$`)
 )

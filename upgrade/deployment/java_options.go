@@ -28,8 +28,12 @@ func optionsLike(refusedBy int, alternatives ...string) javaOption {
 	return javaOption{regexp.MustCompile("^(?:" + strings.Join(alternatives, "|") + ")$"), refusedBy}
 }
 
-// largeSize matches the sizes from 100 MB.
-const largeSize = `([1-9]\d{2,4}[mM]|[1-9]\d?[gG])`
+const (
+	// largeSize matches the sizes from 100 MB.
+	largeSize = `([1-9]\d{2,4}[mM]|[1-9]\d?[gG])`
+	// largeLimit matches the sizes from 256 MB. No run has shown that Nacos starts with a smaller heap.
+	largeLimit = `((25[6-9]|2[6-9]\d|[3-9]\d\d|[1-9]\d{3,4})[mM]|[1-9]\d?[gG])`
+)
 
 // javaOptions was measured on Java 8 and 17; the first group that matches decides. A size is known only if it is not too small for Nacos.
 var javaOptions = []javaOption{
@@ -43,7 +47,7 @@ var javaOptions = []javaOption{
 	optionsLike(Java8, `--add-(opens|exports)=java\.[\w.]+/[\w.]+=ALL-UNNAMED`, `--illegal-access=permit`, `-Xlog:gc\*?`, `-XX:\+UseZGC`),
 	optionsLike(0,
 		`-server`, `-ea`, `-verbose:gc`, `-Xshare:off`, `-Xverify:none`, `-noverify`,
-		`-Xm[sxn]`+largeSize, `-Xss((25[6-9]|2[6-9]\d|[3-9]\d\d|\d{4})[kK]|[1-8][mM])`,
+		`-Xm[sn]`+largeSize, `-Xmx`+largeLimit, `-Xss((25[6-9]|2[6-9]\d|[3-9]\d\d|\d{4})[kK]|[1-8][mM])`,
 		`-XX:MetaspaceSize=\d{1,3}[mM]`, `-XX:(MaxMetaspaceSize|MaxDirectMemorySize|ReservedCodeCacheSize)=([2-9]\d\d[mM]|1024[mM]|1[gG])`,
 		`-XX:(Max|Min|Initial)RAMPercentage=[1-9]\d\.\d+`, `-XX:(HeapDumpPath|ErrorFile)=\S+`, `-XX:TieredStopAtLevel=[1-4]`,
 		`-XX:(NewRatio|SurvivorRatio|ParallelGCThreads|ConcGCThreads|ActiveProcessorCount|InitiatingHeapOccupancyPercent)=[1-9]\d?`,

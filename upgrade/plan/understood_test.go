@@ -103,7 +103,7 @@ func TestOneUnknownPartEndsThePromiseOfAStart(t *testing.T) {
 		parts = append(parts, part{variable: name, value: "/a"})
 	}
 	for option := range strings.FieldsSeq("-javaagent:/a.jar -XX:+AnOptionOfTheFuture -Xss1k -XX:MaxMetaspaceSize=8m -Djava.security.manager=a " +
-		"-Dserver.ssl.enabled=true -Xloggc:/absent/gc.log @options -Xmx0g --server.port=8848 -XX:+UseCGroupMemoryLimitForHeap") {
+		"-Dserver.ssl.enabled=true -Xloggc:/absent/gc.log @options -Xmx100m -Xmx0g --server.port=8848 -XX:+UseCGroupMemoryLimitForHeap") {
 		for _, name := range []string{"JAVA_OPT", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS"} {
 			parts = append(parts, part{variable: name, value: "-Xss1m " + option})
 		}
