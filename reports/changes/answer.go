@@ -160,6 +160,11 @@ func (a AnswerChange) formOfProperty() form {
 	return otherValue
 }
 
+// losesValue reports whether a property is now absent or null. Nacos writes a null over HTTP, and leaves it out over gRPC.
+func (a AnswerChange) losesValue() bool {
+	return a.form() == removedProperty || (a.form() == otherValue && a.After.Value == "null")
+}
+
 // isTimeOrOrder reports whether only a time or the order of a list has changed, so that the answer still has all its data.
 func (a AnswerChange) isTimeOrOrder() bool { return a.IsTime || a.Part == PartOrder }
 

@@ -3,7 +3,8 @@
 //
 // It lies below reports, because a stored event log has only the differences, and must still give its list.
 //
-// explain.go and consequences.go find the differences that follow from others, group.go groups the rest, and title.go words them.
+// explain.go and consequences.go find the differences that follow from others, group.go and errors.go group the rest, and title.go
+// words them.
 package changes
 
 import (

@@ -22,6 +22,17 @@ func TestWhichDifferencesShareAnEntry(t *testing.T) {
 	closed := func(route string) Difference { return edited(status(route, 200, 403), ofCaller) }
 	builtIn := func(route string) Difference { return edited(status(route, 400, 200), ofBuiltIn) }
 	silent := func(d Difference) Difference { return edited(d, withTexts("", "")) }
+	replaced := func(route, before, after string) Difference {
+		return edited(status(route, 400, 500), withTexts(before, after))
+	}
+	moved := func(route, text string) Difference { return replaced(route, text, "caused: "+text+";") }
+	typed := func(route, before, after string) Difference {
+		d := moved(route, "an error of route "+route)
+		d.Cause = before + " became " + after
+		d.Answer.Before.Value = before
+		d.Answer.After.Value = after
+		return d
+	}
 	otherText := with("y", edited(status("Put", 400, 400), ofWording, withTexts("not a draft", "no such version")))
 	lostInY := with("y", changed("Put", "List", "[e]", "1", "0"))
 	counted := Difference{Case: "Put", Route: "Put", Kind: ChangedBehaviour, Cause: "errors", Value: "status 503", Count: 3}
@@ -49,10 +60,25 @@ func TestWhichDifferencesShareAnEntry(t *testing.T) {
 		"two new errors":                    {all{status("A", 200, 400), status("B", 200, 500)}, 2},
 		"a new error for two callers":       {all{edited(status("A", 200, 400), ofCaller), edited(status("B", 200, 400), ofCaller)}, 1},
 		"a lost error on two routes":        {all{status("A", 400, 200), status("B", 400, 200)}, 1},
-		"errors that replace each other":    {all{with("x", status("A", 400, 500)), with("y", status("A", 400, 404))}, 2},
+		"two errors in place of one error":  {all{with("x", status("A", 400, 500)), with("y", status("A", 400, 404))}, 1},
 		"no text, on two routes":            {all{silent(status("A", 200, 400)), silent(status("B", 200, 400))}, 2},
 		"no text, in place of an error":     {all{silent(status("A", 200, 400)), with("x", silent(status("A", 500, 400)))}, 1},
 		"two lost errors without a text":    {all{silent(status("A", 500, 200)), with("x", silent(status("A", 400, 200)))}, 1},
+
+		"two errors with the same new status":   {all{moved("A", "no such service"), moved("B", "invalid group")}, 2},
+		"one error with a new status":           {all{moved("A", "no such service"), moved("B", "no such service")}, 1},
+		"two errors of one route":               {all{moved("A", "no such service"), with("x", moved("A", "invalid group"))}, 1},
+		"a lost check before two errors":        {all{replaced("A", "too long", "no such service"), replaced("B", "too long", "invalid group")}, 1},
+		"a new check before two errors":         {all{replaced("A", "no such service", "too long"), replaced("B", "invalid group", "too long")}, 1},
+		"two pairs of errors":                   {all{replaced("A", "too long", "no such service"), replaced("B", "too short", "invalid group")}, 2},
+		"no text, for one parameter":            {all{with("x", silent(status("A", 400, 500))), with("x", silent(status("B", 400, 500)))}, 1},
+		"no text, for two parameters":           {all{with("x", silent(status("A", 400, 500))), with("y", silent(status("B", 400, 500)))}, 2},
+		"two texts for one parameter":           {all{with("x", moved("A", "no such service")), with("x", moved("B", "invalid group"))}, 2},
+		"the general type for two errors":       {all{typed("A", "AResponse", "ErrorResponse"), typed("B", "BResponse", "ErrorResponse")}, 1},
+		"their own types for two errors":        {all{typed("A", "ErrorResponse", "AResponse"), typed("B", "ErrorResponse", "BResponse")}, 1},
+		"types that change in both directions":  {all{typed("A", "AResponse", "ErrorResponse"), typed("B", "ErrorResponse", "BResponse")}, 2},
+		"a property that is null or absent":     {all{changed("A", "A", "a", "1", "null"), changed("B", "B", "a", "1", "")}, 1},
+		"a property that is absent or not zero": {all{changed("A", "A", "a", "0", "1"), changed("B", "B", "a", "0", "")}, 2},
 
 		"a list with other entries in another order": {all{changed("L", "L", "[e]", "1", "0"), with("x", edited(changed("L", "L", "l", "a", "b"), ofOrder))}, 1},
 		"two bodies":                         {all{changed("A", "A", "data", "1", "2"), changed("B", "B", "data", "1", "2")}, 2},

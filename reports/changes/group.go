@@ -20,7 +20,9 @@ type trait struct {
 	isWidespread bool
 	// access says whether a request is now allowed or forbidden.
 	access string
-	// newError and oldError are the gist of an error that has appeared or gone.
+	// lostProperty is the name of a property that has no value now.
+	lostProperty string
+	// newError and oldError name an error that has appeared or gone.
 	newError, oldError         string
 	operation, cause, agedItem string
 	// write is an operation with another effect.
@@ -77,24 +79,11 @@ func newEntry(leaders []*Member) Entry {
 
 // groupLeaders groups the differences that no other difference explains: first by their traits, and then by where they show.
 func groupLeaders(leaders []*Member) [][]*Member {
-	// A new validation in the server refuses requests that have worked, and also requests that have had another error. Both belong to
-	// one entry, so the new errors are collected first. The same holds for a removed validation: some of its requests now work, and
-	// others now meet a later error.
-	isNewError := map[string]bool{}
-	isLostError := map[[2]string]bool{}
-	for _, d := range leaders {
-		a := d.answer()
-		if a.After.Class == AnswerSuccess && a.Before.Class == AnswerRefusal {
-			isLostError[a.oldError()] = true
-		}
-		if d.Kind == ChangedBehaviour && a.Before.Class == AnswerSuccess && a.After.Class != AnswerNotFound && !a.IsOfCaller {
-			isNewError[cmp.Or(a.After.gist(), a.newStatus())] = true
-		}
-	}
+	replaced := findReplacedErrors(leaders)
 
 	var narrow groups
 	for _, d := range leaders {
-		t := d.trait(isNewError, isLostError)
+		t := d.trait(replaced)
 		t.word = d.word()
 		t.needsEarlierRequests = d.NeedsEarlierRequests
 		narrow.add(t, d)
@@ -104,9 +93,8 @@ func groupLeaders(leaders []*Member) [][]*Member {
 
 // trait returns what a difference probably shares with all differences that have the same cause in the server. The first matching
 // branch wins, so the facts that identify a cause best come first.
-func (d *Member) trait(isNewError map[string]bool, isLostError map[[2]string]bool) trait {
+func (d *Member) trait(replaced replacedErrors) trait {
 	a := d.answer()
-	gist := a.After.gist()
 
 	switch impact := d.impact(); {
 	case d.Answer == nil:
@@ -119,20 +107,13 @@ func (d *Member) trait(isNewError map[string]bool, isLostError map[[2]string]boo
 		return trait{write: d.operation(), isAsNacos: a.IsAsNacos}
 	case a.isAboutData() && (a.Part == PartStatus || a.Part == PartEntries || a.Part == PartOrder || a.isOfWholeBody()):
 		return trait{operation: a.Operation}
-	case gist != "" && (isNewError[gist] || a.Before.Class == AnswerSuccess):
-		return trait{newError: gist}
-	case (a.After.Class == AnswerSuccess || isLostError[a.oldError()]) && a.Before.gist() != "":
-		return trait{oldError: a.Before.gist()}
-	case a.Part == PartStatus && (a.Before.Class == AnswerSuccess || a.After.Class == AnswerSuccess || isNewError[a.newStatus()]):
-		return trait{newError: string(a.After.Class), operation: a.Operation}
+	case a.hasOtherOutcome() && (a.Before.Class != AnswerSuccess || a.After.Class != AnswerSuccess):
+		return replaced.traitOf(a)
+	case a.losesValue():
+		return trait{lostProperty: a.Property}
 	}
 	return trait{cause: d.Cause}
 }
-
-func (a AnswerChange) oldError() [2]string { return [2]string{a.Operation, a.Before.gist()} }
-
-// newStatus stands for an error without a text.
-func (a AnswerChange) newStatus() string { return a.Operation + " " + a.After.Value }
 
 // groups has differences by their trait, in the order in which the traits have come.
 type groups struct {
@@ -211,16 +192,25 @@ func byWrite(t trait, all []*Member) trait {
 	return trait{write: write, isAsNacos: t.isAsNacos}
 }
 
-// byRoutes joins the properties that exactly the same routes have lost or gained. It compares routes and not answers, because an
-// optional property is only in some answers of its route.
+// byRoutes joins the groups for which exactly the same routes have changed in the same way: they have lost or gained properties, or
+// their errors have the same new status. It compares routes and not answers, because an optional property or an error is only in some
+// answers of its route.
 func byRoutes(t trait, all []*Member) trait {
-	isOther := func(d *Member) bool {
-		return d.answer().form() != removedProperty && d.answer().form() != addedProperty
-	}
-	if t.agedItem != "" || slices.ContainsFunc(all, isOther) {
+	routes := setOf(all, (*Member).subject)
+
+	switch {
+	case t.agedItem != "":
 		return t
+	case holdsForAll(all, func(a AnswerChange) bool { return a.losesValue() || a.form() == addedProperty }):
+		return trait{routes: routes}
+	case holdsForAll(all, AnswerChange.hasOtherErrorStatus):
+		return trait{routes: routes, cause: setOf(all, func(d *Member) string { return d.Cause })}
 	}
-	return trait{routes: setOf(all, (*Member).subject)}
+	return t
+}
+
+func holdsForAll(all []*Member, condition func(AnswerChange) bool) bool {
+	return !slices.ContainsFunc(all, func(d *Member) bool { return !condition(d.answer()) })
 }
 
 // byAnswers joins the changes that appear in exactly the same answers. A change in only some of those answers has another cause.
@@ -231,10 +221,18 @@ func byAnswers(t trait, all []*Member) trait {
 	return trait{answers: setOf(all, func(d *Member) string { return d.Case + " " + d.subject() })}
 }
 
-// byInputs joins the changes of data that show only if the same parameters have other values than the ordinary ones.
+// byInputs joins the changes that show only if the same parameters have other values than the ordinary ones. It joins changes of data,
+// and errors with the same new status that no text tells apart.
 func byInputs(t trait, all []*Member) trait {
-	if inputs := commonInputs(all); len(inputs) > 0 && all[0].answer().isAboutData() {
-		return trait{inputs: strings.Join(inputs, "\n")}
+	inputs := strings.Join(commonInputs(all), "\n")
+
+	switch {
+	case inputs == "":
+		return t
+	case all[0].answer().isAboutData():
+		return trait{inputs: inputs}
+	case all[0].impact() > AccessRefused && holdsForAll(all, AnswerChange.hasNewErrorWithoutText):
+		return trait{inputs: inputs, cause: setOf(all, func(d *Member) string { return d.Answer.Before.Value + " " + d.Answer.After.Value })}
 	}
 	return t
 }

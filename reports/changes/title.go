@@ -233,18 +233,20 @@ func (c claim) decisiveInputs() []string {
 // commonError returns the error that all cases now get, or that all have lost, with a space before it.
 func (c claim) commonError() string {
 	const longest = 50
-	a := c[0].Answer
-	start := " ("
-	gistOf := func(d *Member) string { return d.Answer.After.gist() }
-	if a.After.Class == AnswerSuccess {
-		start = " (before: "
-		gistOf = func(d *Member) string { return d.Answer.Before.gist() }
-	}
-
-	if a.Part != PartStatus || a.IsOfCaller || gistOf(c[0]) == "" || len(lists.GroupBy(c, gistOf)) > 1 {
+	if a := c[0].Answer; a.Part != PartStatus || a.IsOfCaller {
 		return ""
 	}
-	return start + "`" + plaintext.Cut(gistOf(c[0]), longest) + "`)"
+
+	before := lists.Distinct(c, func(d *Member) string { return d.Answer.Before.gist() })
+	after := lists.Distinct(c, func(d *Member) string { return d.Answer.After.gist() })
+
+	switch {
+	case len(after) == 1 && after[0] != "":
+		return " (`" + plaintext.Cut(after[0], longest) + "`)"
+	case len(before) == 1 && before[0] != "" && !slices.Contains(after, before[0]):
+		return " (before: `" + plaintext.Cut(before[0], longest) + "`)"
+	}
+	return ""
 }
 
 // Sentences returns what an entry has besides its title.
