@@ -120,6 +120,31 @@ func TestEachPartOfATitleIsConfirmed(t *testing.T) {
 	g.Expect(parts).To(ConsistOf("Aa", "Ab", "Ba", "Bb", "CaDa", "CbDb"))
 }
 
+func TestTheCommandOfAnEntryRepeatsAllOfIt(t *testing.T) {
+	many := "a.get.1 a.get.2 a.get.3 a.get.4 a.list.1 a.list.2 b.get.1"
+
+	for name, row := range map[string]struct{ changed, leftOut, selection string }{
+		"a few checks":                  {"a.get.1 b.get.1", "", "--select a.get.1,b.get.1"},
+		"many checks":                   {many, "", "--select a.get,a.list,b.get"},
+		"a neighbour that has not run":  {many, "a.list.3", "--select a.get,a.list.1,a.list.2,b.get"},
+		"no parent that has run at all": {many, "a.get.5 a.list.3 b.get.2", "--select chosen"},
+	} {
+		log := gateLog()
+		for id := range strings.FieldsSeq(row.changed) {
+			compared := &BaselineComparison{Differences: []Difference{changed(id, id, "a", "1", "")}}
+			log.Plan.Checks = append(log.Plan.Checks, PlannedCheck{ID: id})
+			log.Results = append(log.Results, Result{Check: id, Verdict: Pass, Baseline: compared})
+		}
+		for id := range strings.FieldsSeq(row.leftOut) {
+			log.Plan.Checks = append(log.Plan.Checks, PlannedCheck{ID: id, NotRun: notSelected})
+		}
+
+		run := Assemble(log)
+		run.Selection.Select = []string{"chosen"}
+		NewWithT(t).Expect(run.changes()[0].selection(run)).To(Equal(row.selection), name)
+	}
+}
+
 func TestAnAcceptedNewNameAcceptsNoLoss(t *testing.T) {
 	lost := changed("Get", "Get", "a", "1", "")
 	moved := renamed("b", lost)

@@ -122,18 +122,38 @@ func (e entry) finding() Finding {
 	return Finding{Title: e.Title, Items: e.Routes(), Checks: e.checkIDs(), Blocks: idsOf(blocked)}
 }
 
-// selection returns the flag that repeats the example. It is empty if that needs all checks.
+// selection returns the flag that repeats the whole entry. It is empty if that needs all checks.
+//
+// An entry can have hundreds of checks. Their ids are then shortened to the parents, as long as those select nothing that the run has
+// left out. The baseline would lack such a check.
 func (e entry) selection(r *Run) string {
+	const mostSelectors = 6
 	if e.NeedsEarlierRequests {
 		return r.selectFlag()
 	}
-	if len(e.Differences) == 0 {
-		return e.Checks[0].Select
+
+	selectors := e.checkIDs()
+	for len(selectors) > mostSelectors {
+		parents := lists.Distinct(selectors, r.selectedParentOf)
+		if slices.Equal(parents, selectors) {
+			return r.selectFlag()
+		}
+		selectors = parents
 	}
-	return "--select " + e.Differences[0].Check
+	return "--select " + strings.Join(selectors, ",")
 }
 
-// Again returns the command that repeats the example.
+// selectedParentOf returns an id without its last part, if the run has selected all checks below that parent. Otherwise it returns the id.
+func (r *Run) selectedParentOf(id string) string {
+	end := strings.LastIndex(id, ".")
+	isLeftOut := func(c CheckResult) bool { return c.isUnselected() && strings.HasPrefix(c.ID, id[:end+1]) }
+	if end < 0 || slices.ContainsFunc(r.Checks, isLeftOut) {
+		return id
+	}
+	return id[:end]
+}
+
+// Again returns the command that repeats the entry.
 func (e entry) Again(r *Run) string {
 	return plaintext.Line(strings.TrimSpace(r.Command + " " + e.selection(r)))
 }
