@@ -99,10 +99,15 @@ func chanceOfExcess(first, second reports.Frequency) (chance float64) {
 	return chance
 }
 
+// IsClearlyMoreOften reports whether chance cannot explain that the first count has the higher rate.
+func IsClearlyMoreOften(first, second reports.Frequency) bool {
+	return chanceOfExcess(first, second) <= significance
+}
+
 // RenewedRate adds new counts of a race to those of a file. If chance cannot explain their distance, the server has changed, and only
 // the new counts hold.
 func RenewedRate(before, now reports.Frequency) reports.Frequency {
-	hasChanged := before.Of > 0 && now.Of > 0 && min(chanceOfExcess(now, before), chanceOfExcess(before, now)) <= significance
+	hasChanged := before.Of > 0 && now.Of > 0 && (IsClearlyMoreOften(now, before) || IsClearlyMoreOften(before, now))
 	if hasChanged {
 		return now
 	}

@@ -39,6 +39,32 @@ var separators = []string{
 	"/",   // the cache on disk, and exports
 }
 
+// keySeparators has the separators of the keys of each area. The keys of a user's routes are not known.
+var keySeparators = map[string][]string{
+	NamingArea: {"@@", "##"}, ConfigArea: {"+", "/"}, NamespaceArea: {"##", "+"}, AuthArea: {":"}, "ai": {"::", "__"}, CustomArea: {"@@", "::"},
+}
+
+// NamesWithSeparators returns the ordinary value of a name with each separator of the area at its start and at its end, and with
+// inTheMiddle also there. It returns nothing for other parameters.
+func (a *Area) NamesWithSeparators(key string, inTheMiddle bool) (all []Generated) {
+	p := a.Parameters[key]
+	if p.Class != NameClass {
+		return nil
+	}
+
+	for _, separator := range keySeparators[a.Name] {
+		description := "the separator " + separator
+		all = append(all,
+			Generated{Description: description + " first", Template: separator + p.OrdinaryValue()},
+			Generated{Description: description + " last", Template: "$" + separator},
+		)
+		if inTheMiddle {
+			all = append(all, Generated{Description: description, Template: "$" + separator + "x"})
+		}
+	}
+	return all
+}
+
 // GeneratedValues returns the values of the class of the parameter.
 func (p *Parameter) GeneratedValues() []Generated {
 	switch p.Class {

@@ -32,6 +32,7 @@ type customOperation struct {
 	Parameters []string          `yaml:"parameters,omitempty"`
 	Given      string            `yaml:"given,omitempty"`
 	Reads      []string          `yaml:"reads,omitempty"`
+	Effect     WriteEffect       `yaml:"effect,omitempty"`
 }
 
 // ParseCustom reads a user's file. The error has the name of the file and the line for each mistake.
@@ -45,6 +46,8 @@ func ParseCustom(name string, content []byte) (*Area, error) {
 	if err := errorOf(name, content, mistakesIn(file, a)); err != nil {
 		return nil, err
 	}
+
+	a.deriveItemTypes()
 	return a, nil
 }
 
@@ -62,6 +65,7 @@ func (f customFile) area() *Area {
 
 		a.Operations = append(a.Operations, &Operation{
 			Name: op.Name, Access: cmp.Or(op.Access, usualAccess), Routes: op.Routes, Parameters: op.Parameters, Given: op.Given, Reads: op.Reads,
+			Effect: op.Effect,
 		})
 	}
 

@@ -163,6 +163,7 @@ func (r *review) name(at place, name string, earlier []*Operation) {
 func (r *review) operation(at place, op *Operation) {
 	r.expect(slices.Contains([]string{"anybody", "read", "write", "admin"}, op.Access), at.and("access"), "anybody, read, write or admin", op.Access)
 	r.expect(op.Access != "write" || op.IsWrite(), at.and("access"), `"reads" that show the effect of the write`, "")
+	r.expect(op.Effect == Changes || op.Effect == Deletes, at.and("effect"), string(Deletes), string(op.Effect))
 	if op.Given != "" {
 		r.state(at.and("given"), op.Given)
 	}

@@ -127,3 +127,36 @@ func TestNoDescribedRouteContactsAnotherHost(t *testing.T) {
 		}
 	}
 }
+
+func TestTypesOfItemsFollowFromTheOperations(t *testing.T) {
+	g := NewWithT(t)
+	a, err := ParseCustom("notes.yaml", []byte(`
+parameters:
+  note: {ordinary: "tck-note-{id}"}
+  version: {ordinary: "1", valid: [<absent>, "2"]}
+  format: {ordinary: text, valid: [html]}
+  content: {ordinary: new}
+states:
+  saved: [acme-save content=old note=$]
+  shared: [acme-save, acme-share]
+operations:
+  - {name: acme-save, routes: {http: POST /notes, grpc: SaveRequest}, parameters: [note, version, format, content], reads: [acme-get]}
+  - {name: acme-share, routes: {http: "PUT /notes/{note}/share"}, given: saved, reads: [acme-get]}
+  - {name: acme-drop, routes: {http: DELETE /notes}, parameters: [note], given: saved, reads: [acme-get]}
+  - {name: acme-revoke, routes: {http: POST /notes/revoke}, parameters: [note], given: shared, reads: [acme-get], effect: deletes}
+  - {name: acme-set-format, routes: {http: PUT /format}, parameters: [format], reads: [acme-list]}
+  - {name: acme-get, routes: {http: "GET /notes/{note}"}, parameters: [version], given: saved}
+  - {name: acme-list, routes: {http: "GET /notes?like={id}"}, given: saved}
+`))
+	g.Expect(err).NotTo(HaveOccurred())
+
+	g.Expect(a.ItemTypes).To(Equal([]*ItemType{{
+		Name: "acme-save", Key: []string{"note", "version"}, Update: "acme-share", Other: "content=old",
+		Creations: map[string][]string{"http": {"acme-save.http"}, "grpc": {"acme-save.grpc"}},
+		Changes:   map[string][]string{"acme-share": {"acme-share"}},
+		Deletions: map[string][]string{"acme-drop": {"acme-drop"}, "acme-revoke": {"acme-share", "acme-revoke"}},
+	}}))
+	g.Expect(a.Lists).To(Equal([]string{"acme-list"}))
+	g.Expect(a.Parameters["version"].TwinValue()).To(Equal("2"))
+	g.Expect(a.Parameters["format"].Variants).To(Equal([]string{"html"}))
+}

@@ -33,7 +33,9 @@ type Area struct {
 	Stored map[string]Situation `yaml:"stored"`
 	Races  []Race               `yaml:"races"`
 	// ItemTypes has the ways in which items are created, changed and deleted.
-	ItemTypes []ItemType `yaml:"itemTypes"`
+	ItemTypes []*ItemType `yaml:"itemTypes"`
+	// Lists are the reads that together list all items of a namespace.
+	Lists []string `yaml:"lists"`
 	// Item, unless nil, shares its name with the items of other areas in some cases.
 	Item *Item `yaml:"item"`
 	// Restarted has further cases whose reads come before and after a restart, by name.
@@ -47,6 +49,9 @@ type Area struct {
 	IsUnrecorded bool `yaml:"-"`
 	// Releases is the range of the releases that get the cases, and empty for all releases.
 	Releases string `yaml:"releases"`
+	// SleepsInWrites is true if a server spends most of the time of a write asleep, so that more writes can be under way.
+	// Source: nacos 3.2.2 ai/service/SimpleSyncEffectService.java
+	SleepsInWrites bool `yaml:"sleepsInWrites"`
 	// Probe is a read that succeeds without data on each server that has the area. It can be empty.
 	Probe string `yaml:"probe"`
 	// LifeCycle has the states in each of which each operation on an item is sent.
@@ -93,6 +98,10 @@ type Parameter struct {
 	// Names is true if the parameter says which item is meant, and Default if the HTTP API has a default for that name.
 	Names   bool `yaml:"names"`
 	Default bool `yaml:"default"`
+	// Twin is the value for a second item, if the parameter is a part of a key. Without it, that item has a longer name.
+	Twin string `yaml:"twin"`
+	// Variants are further values with which a server handles an item in another way. Each gets the whole life cycle.
+	Variants []string `yaml:"variants"`
 	// Pages is true if the parameter selects a part of a list.
 	Pages bool `yaml:"pages"`
 }
@@ -140,6 +149,8 @@ type Operation struct {
 	OfInstances bool `yaml:"ofInstances"`
 	// GivesUpAfter is the time after which Nacos stops collecting the data for a read, and answers with success all the same.
 	GivesUpAfter time.Duration `yaml:"givesUpAfter"`
+	// EndsWith is a word of the push that ends the answer to a read over gRPC, or is empty.
+	EndsWith string `yaml:"endsWith"`
 	// IsCounted is true for a read that the server later counts in the item, as a download. Other reads then get other items.
 	IsCounted bool `yaml:"isCounted"`
 	// FollowsOthers is true for a read whose answer a write to another item can change.
@@ -221,16 +232,6 @@ type Item struct {
 	Given    string   `yaml:"given"`
 	Reads    []string `yaml:"reads"`
 	Deletion string   `yaml:"deletion"`
-}
-
-// ItemType has the steps of each way to create, change and delete an item, by the name of that way. The search for leaks crosses them.
-// The variables of the first step of a creation hold for all later steps. A change removes any further item that it creates.
-type ItemType struct {
-	// Name is a noun that can follow "for each".
-	Name      string              `yaml:"name"`
-	Creations map[string][]string `yaml:"creations"`
-	Changes   map[string][]string `yaml:"changes"`
-	Deletions map[string][]string `yaml:"deletions"`
 }
 
 // Writes is a case that is about the last of its steps. With has the variables of all steps and reads.

@@ -6,6 +6,7 @@ package baseline
 
 import (
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // Answer is a whole answer, in a form that is the same for every attempt at a case. It has no secrets, and no data of other users.
@@ -33,6 +35,9 @@ type Answer struct {
 	HasTagFilter bool `json:"tagFilter,omitempty"`
 	// Offsets has the hours by which times are ahead of the clock of the server, by property. It lacks the offsets that are unknown.
 	Offsets map[string]float64 `json:"offsets,omitempty"`
+	// Stale is nil except for a read that follows a write without a pause. It counts the tries in which the read has lacked the write, and
+	// stands in place of the status and the body.
+	Stale *reports.Frequency `json:"stale,omitempty"`
 }
 
 // Attempt is what a server has answered in one attempt at a case.
@@ -51,6 +56,9 @@ func (a Answer) String() string {
 	const longest = 1500
 	if a.Outcome == compare.Unanswered {
 		return "no answer"
+	}
+	if a.Stale != nil {
+		return fmt.Sprintf("lacks the write in %d of %d tries", a.Stale.Shown, a.Stale.Of)
 	}
 
 	body := string(a.Body)
@@ -80,6 +88,15 @@ func (a Answer) operation() string {
 func (a Answer) isSame(other Answer) bool {
 	return a.Outcome == other.Outcome && a.status() == other.status() && string(a.Body) == string(other.Body) &&
 		maps.Equal(a.Header, other.Header) && maps.Equal(a.Offsets, other.Offsets)
+}
+
+// WithLastPush returns the answer to a watch with a property that says whether the push with a word has followed.
+func WithLastPush(a Answer, word string, hasCome bool) Answer {
+	if body, isObject := decodeJSON(string(a.Body)).(map[string]any); isObject {
+		body["followed by "+word] = hasCome
+		a.Body = encode(body)
+	}
+	return a
 }
 
 // headerPrefix begins the paths of the facts about headers.

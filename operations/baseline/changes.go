@@ -22,6 +22,7 @@ const (
 	OfValue // another value, or a property that is gone
 	OfEntries
 	OfOrder
+	OfDelay // the very next read no longer shows a write
 )
 
 // Change is one thing that a server answers differently than the baseline.
@@ -164,6 +165,9 @@ func blocked(old, now Attempt) Change {
 }
 
 func (f *File) betweenAnswers(old, now Answer) (all []Change) {
+	if old.Stale != nil && now.Stale != nil {
+		return staleReads(old, now)
+	}
 	if old.isSame(now) {
 		return nil
 	}

@@ -7,12 +7,14 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/operations/compare"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 var parts = map[Kind]reports.AnswerPart{
 	OfStatus: reports.PartStatus, OfWording: reports.PartWording, NewProperty: reports.PartProperty,
 	OfValue: reports.PartProperty, OfEntries: reports.PartEntries, OfOrder: reports.PartOrder,
+	OfDelay: changes.PartDelay,
 }
 
 // Difference returns what the two answers say about a change. The caller adds the case, the kind and the requests.

@@ -282,6 +282,10 @@ var masks = []*mask{
 		reason: "A further server gets too few requests to show which lists have an order.",
 	},
 	{
+		name: "order-in-life-cycles", releases: allReleases, when: ignoresOrder, sort: byName,
+		reason: "A life cycle runs too seldom to show which of its lists have an order.",
+	},
+	{
 		name: "order-of-accounts-and-namespaces", releases: allReleases,
 		operations: whole(`list-(namespaces|users|roles|permissions)|search-(users|roles)`), isUnordered: always,
 		reason: "The statements have no ORDER BY.",
@@ -347,6 +351,7 @@ func isAboutServer(m *masker) bool    { return m.reader.IsAboutServer }
 func showsOthers(m *masker) bool      { return m.reader.ShowsOthers }
 func hasOtherSettings(m *masker) bool { return m.reader.HasOtherSettings }
 func isUnrecorded(m *masker) bool     { return m.reader.IsUnrecorded }
+func ignoresOrder(m *masker) bool     { return m.reader.IgnoresOrder }
 func isAcrossNodes(m *masker) bool    { return m.reader.IsAcrossNodes }
 func isError(m *masker) bool          { return m.isError }
 func always(Rules, Answer) bool       { return true }

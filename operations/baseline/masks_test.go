@@ -150,6 +150,7 @@ func examplesOfMasks() map[string]example {
 
 		"order-about-server":                    order(server, Rules{}),
 		"order-with-other-settings":             order(Reader{HasOtherSettings: true}, Rules{}),
+		"order-in-life-cycles":                  order(Reader{IgnoresOrder: true}, Rules{}),
 		"order-of-accounts-and-namespaces":      order(Reader{Route: "list-roles.v3"}, Rules{}),
 		"order-of-found-services":               order(Reader{Route: "search-services.v1"}, CurrentRules("2.2", true)),
 		"order-of-all-configs":                  order(Reader{Route: "list-configs.v3"}, CurrentRules("3.2", true)),

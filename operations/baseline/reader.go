@@ -34,6 +34,8 @@ type Reader struct {
 	Entries Entries
 	// HasOtherSettings is true for a further server.
 	HasOtherSettings bool
+	// IgnoresOrder is true for an answer whose lists count in any order.
+	IgnoresOrder bool
 	// IsAcrossNodes is true for an answer that is compared with the answers of other nodes of the same cluster.
 	IsAcrossNodes bool
 	// Before has the times and ids that the same read has shown before a write, or is nil.

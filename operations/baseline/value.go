@@ -82,6 +82,8 @@ func (f *File) newFacts(changes []Change, attempt Attempt) map[location]string {
 				addContent("")
 			case c.Kind == OfOrder:
 				all[location{i, c.Path}] = strings.Join(orders[c.Path], ", ")
+			case c.Kind == OfDelay:
+				all[location{i, c.Path}] = c.New
 			case c.shifted != "":
 				all[location{i, c.Path}] = describeOffset(answer.Offsets[c.shifted])
 			case !exists:

@@ -11,7 +11,7 @@ parameters:
   role: {names: true, ordinary: "tck-r_{id}", valid: [$.x], unusual: ["$'", $%, $中, <50>]}
   heldRole: {as: {all: role}, ordinary: "tck-holder-{space}"}
   resource: {names: true, ordinary: "tck-n_{id}:*:*", valid: ["tck-n_{id}:g:config/a*"]}
-  action: {names: true, ordinary: r, valid: [w, rw]}
+  action: {names: true, ordinary: r, valid: [w, rw], twin: w, variants: [rw]}
   search: {ordinary: accurate, valid: [blur]}
   userFilter: {as: {all: username}, ordinary: "{username}", valid: ["tck-u*{id}", "u-{id}", "tck-u-{id}"], malformed: ["$'"]}
   roleFilter: {as: {all: role}, ordinary: "{role}", valid: ["tck-r*{id}", "r-{id}", "tck-r-{id}"], malformed: ["$'"]}
@@ -213,6 +213,12 @@ itemTypes:
   - name: permission
     creations: {HTTP: [create-permission]}
     deletions: {deleted: [delete-permission]}
+  - name: user
+    onlyForGate: true
+    reads: [list-users, list-roles roleFilter=]
+    creations: {HTTP: [create-user]}
+    changes: {with a role: ["create-role holder={username}"]}
+    deletions: {deleted: [delete-user]}
 
 stored:
   account: {given: account, reads: [list-users, list-roles, list-permissions]}

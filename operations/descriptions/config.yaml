@@ -2,11 +2,11 @@ inDatabase: true
 defaultNamespace: ""
 
 parameters:
-  namespace: {class: name, as: {all: namespaceId, v1: tenant, grpc: tenant}, kind: name, names: true, ordinary: "tck-sweep_{space}", limit: 64, default: true}
+  namespace: {class: name, as: {all: namespaceId, v1: tenant, grpc: tenant}, kind: name, names: true, ordinary: "tck-sweep_{space}", limit: 64, default: true, variants: [""]}
   group: {class: name, as: {v3: groupName, console: groupName}, kind: name, names: true, ordinary: "tck-g_{id}", valid: ["$.x:x"], limit: 128}
   dataId: {class: name, kind: name, names: true, ordinary: "tck-c_{id}", valid: ["$.x:x", <200>], invalid: [<257>]}
   content: {class: text, ordinary: "new=1", valid: [" a\r\n\tb+c&d=%41'\"\\ \n", 中文, "null", <70000>], invalid: [<absent>, "", " "]}
-  type: {as: {grpc: additionMap.type}, kind: word, ordinary: properties, valid: [<absent>, yaml], unusual: [json, text]}
+  type: {as: {grpc: additionMap.type}, kind: word, ordinary: properties, valid: [<absent>, yaml], unusual: [json, text], variants: [json]}
   desc: {class: text, as: {grpc: additionMap.desc}, kind: text, ordinary: new, limit: 128}
   appName: {as: {grpc: additionMap.appName}, ordinary: new-app, valid: [<absent>], unusual: ["", 中文, <128>]}
   tags:
@@ -342,6 +342,7 @@ operations:
     access: read
     routes: {grpc: "ConfigFuzzyWatchRequest?watchType=WATCH&initializing=true&receivedGroupKeys=[]&groupKeyPattern={namespace}>>{group}>>tck-c*"}
     changesServer: true # a server has room for 20 patterns, and frees it late
+    endsWith: FINISH_FUZZY_WATCH_INIT_NOTIFY
     given: twins
   - name: poll-briefly
     access: read
@@ -457,6 +458,8 @@ operations:
 
 itemTypes:
   - name: configuration
+    update: publish content=changed desc=changed tags=changed
+    other: content=other
     creations: {HTTP: [publish], gRPC: [publish.grpc], imported: [import-config]}
     changes:
       listened to: [listen, "publish.grpc content={id}", stop-listening]
@@ -469,6 +472,35 @@ itemTypes:
       deleted: [delete-config]
       deleted over gRPC: [delete-config.grpc]
       deleted by its id: [get-config-details, delete-config-by-id]
+  - name: beta
+    onlyForGate: true
+    given: config
+    update: publish-beta content=changed betaIps=127.1.0.3
+    other: content=other
+    creations: {HTTP: [publish-beta]}
+    deletions: {deleted: [delete-beta], deleted with its configuration: [delete-config]}
+  - name: tag release
+    onlyForGate: true
+    given: config
+    update: publish-tagged content=changed
+    other: content=other
+    reads: [get-config, get-tagged, "get-gray grayName=tag_{tag}"]
+    creations: {HTTP: [publish-tagged], gRPC: [publish-tagged.grpc]}
+    deletions: {deleted by its gray name: [delete-tagged tag=tag_blue], deleted by its tag: [delete-tagged]}
+  - name: gray release
+    onlyForGate: true
+    given: config
+    update: publish-gray content=changed
+    other: content=other grayRuleExp=region=sh
+    creations: {HTTP: [publish-gray]}
+    deletions: {deleted: [delete-gray]}
+  - name: listener
+    onlyForGate: true
+    given: config
+    creations: {gRPC: [listen]}
+    deletions: {deleted: [stop-listening]}
+
+lists: [list-configs, search-configs groupPattern=]
 
 races:
   # Nacos can keep the cached file of a beta whose configuration is deleted at the same moment, and each pair adds rows of history.

@@ -74,6 +74,9 @@ operations:
 
 itemTypes:
   - name: namespace
+    update: rename-namespace namespaceDesc=changed
+    other: name=tck-other-{id} namespaceDesc=other
+    reads: [get-namespace, check-namespace, list-namespaces]
     creations: {HTTP: ["create-namespace namespace={id} group={id}"]}
     changes:
       renamed: [rename-namespace]

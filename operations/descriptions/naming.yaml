@@ -1,12 +1,12 @@
 defaultNamespace: public
 
 parameters:
-  namespace: {class: name, as: {all: namespaceId, grpc: namespace}, kind: name, names: true, ordinary: "tck-sweep_{space}", limit: 64, valid: [public], default: true}
+  namespace: {class: name, as: {all: namespaceId, grpc: namespace}, kind: name, names: true, ordinary: "tck-sweep_{space}", limit: 64, valid: [public], default: true, variants: [public]}
   group: {class: name, as: {all: groupName}, kind: name, names: true, ordinary: "tck-g_{id}", limit: 128, default: true}
   service: {class: name, as: {all: serviceName}, kind: name, names: true, ordinary: "tck-s_{id}", valid: ["$.x:x"], limit: 512}
   groupedService: {as: {all: serviceName}, ordinary: "{group}@@{service}", malformed: [<absent>]}
   cluster: {class: name, as: {all: clusterName, grpc: instance.clusterName}, names: true, ordinary: east, limit: 64, valid: [East, east-1], invalid: ["a,b"], default: true}
-  ip: {as: {grpc: instance.ip}, names: true, ordinary: "{address}", malformed: [<absent>, ""]}
+  ip: {as: {grpc: instance.ip}, names: true, ordinary: "{address}", malformed: [<absent>, ""], twin: 127.1.0.7}
   port: {as: {grpc: instance.port}, isJSON: true, names: true, ordinary: "11", valid: ["65535"], invalid: ["65536", "-1"], malformed: [<absent>, "", x]}
   ephemeral: {as: {grpc: instance.ephemeral}, isJSON: true, ordinary: "true"}
   weight:
@@ -69,7 +69,8 @@ parameters:
     kind: json
     valid: ['{"type":"label","expression":"CONSUMER.label.a = PROVIDER.label.a"}', '{"type":"none"}']
     malformed: ['{"type":"unknown"}', "{}"]
-  serviceType: {as: {all: ephemeral, v1: ""}, kind: boolean, ordinary: "true"}
+    variants: ['{"type":"label","expression":"CONSUMER.label.a = PROVIDER.label.a"}']
+  serviceType: {as: {all: ephemeral, v1: ""}, kind: boolean, ordinary: "true", variants: ["false"]}
   healthChecker:
     kind: json
     ordinary: '{"type":"NONE"}'
@@ -353,6 +354,7 @@ operations:
     access: read
     routes: {grpc: "NamingFuzzyWatchRequest?watchType=WATCH&initializing=true&receivedGroupKeys=[]&groupKeyPattern={namespace}>>{group}>>tck-s*"}
     changesServer: true # a server has room for 20 patterns, and frees it late
+    endsWith: FINISH_FUZZY_WATCH_INIT_NOTIFY
     given: twins
   - name: unsubscribe
     effect: deletes
@@ -491,6 +493,8 @@ operations:
 
 itemTypes:
   - name: service
+    update: update-service protectThreshold=0.75 metadata={"zone":"changed"}
+    other: protectThreshold=0.5
     creations: {HTTP: [create-service]}
     changes: {updated: [update-service], with a cluster: [update-cluster]}
     deletions: {deleted: [delete-service]}
@@ -499,6 +503,9 @@ itemTypes:
     changes: {notified: [register.grpc, deregister-own]}
     deletions: {deleted: [unsubscribe]}
   - name: instance
+    with: metadata={lasting}
+    update: update weight=7
+    other: weight=5
     creations:
       HTTP: ["register cluster={id}"]
       gRPC: ["register.grpc cluster={id}"]
@@ -516,6 +523,10 @@ itemTypes:
       with settings: [update-service, update-cluster]
     deletions: {deleted: [deregister], deleted over gRPC: [deregister-own]}
   - name: persistent instance
+    given: unchecked
+    with: healthy=false
+    update: update weight=7
+    other: weight=5
     creations:
       HTTP: ["register cluster={id} ephemeral=false consistencyType=persist"]
       gRPC: ["register-persistent cluster={id} ephemeral=false consistencyType=persist"]
@@ -523,6 +534,8 @@ itemTypes:
       updated: [list-instances, update]
       with metadata: [update-metadata]
     deletions: {deleted: [deregister], deleted over gRPC: [deregister-persistent.grpc]}
+
+lists: [summarize-services serviceNameParam=<absent> groupNameParam=<absent>, list-services]
 
 races:
   - given: instances

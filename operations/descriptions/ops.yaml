@@ -223,3 +223,10 @@ operations:
     sharesValue: true
     shows: []
     lasts: true
+
+itemTypes:
+  - name: lock
+    onlyForGate: true
+    key: [lockKey]
+    creations: {gRPC: [lock]}
+    deletions: {released: [unlock]}

@@ -37,7 +37,14 @@ type Case struct {
 	Schedule Schedule
 	Cleanup  Cleanup
 
-	// Rival is sent Delay after the request of a race.
+	// Property is empty unless the case tests how several requests relate.
+	Property Property
+	// Needs is the state that such cases share, or empty if each has its own namespace.
+	Needs string
+	// ReadsFirst is true if a case of the form NextRead also sends its reads before its request, so that caches have the old answers.
+	ReadsFirst bool
+
+	// Rival is sent Delay after the request of a race, or right after the answer in a case of the form NextRead.
 	Rival Step
 	Delay time.Duration
 	// Race is the name that a race has for all its delays.

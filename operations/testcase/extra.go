@@ -14,11 +14,14 @@ import (
 // ExtraCases returns the cases that follow from the known ones of a route. The ordinary case is the first of the known ones.
 func (l *Line) ExtraCases(known []*Case) []*Case {
 	base := known[0]
+	if base.Route.EndsWith != "" {
+		return []*Case{l.withoutMatch(base)}
+	}
 	if base.Route.ChangesServer { // only the described cases have an undo
 		return nil
 	}
 
-	all := slices.Concat(l.repetitions(base), otherSpellings(base), BadInputs(base), l.updates(base), l.combinations(base))
+	all := slices.Concat(l.repetitions(base), otherSpellings(base), BadInputs(base), l.updates(base), l.combinations(base), l.readProperties(known))
 	isTaken := map[string]bool{}
 	for _, c := range known {
 		isTaken[c.Name] = true

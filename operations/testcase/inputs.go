@@ -74,7 +74,12 @@ func (l *Line) generatedCases(r *operations.Route) (all []*Case) {
 	}
 
 	for _, key := range r.Inputs() {
-		for _, value := range r.Area.Parameters[key].GeneratedValues() {
+		values := r.Area.Parameters[key].GeneratedValues()
+		if r == l.In(r.Area).routeOfStep(r.Name) { // the other routes of the operation store a name in the same way
+			values = append(values, r.Area.NamesWithSeparators(key, false)...)
+		}
+
+		for _, value := range values {
 			if takes(r, value) {
 				all = append(all, base.withGenerated(key, value))
 			}

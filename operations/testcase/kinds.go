@@ -22,6 +22,8 @@ const (
 	OnePage         // the answer is a part of a list
 	AllPages        // the request is repeated for each page
 	Sequence        // each step is sent once, and the steps after the request may write too
+	NextRead        // the reads follow the request without a pause, in several tries
+	UntilPush       // a push ends the answer
 )
 
 // Input says where the values of a case come from.

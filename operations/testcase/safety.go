@@ -18,7 +18,7 @@ const (
 
 // ObstacleTo returns why a case must not be sent to the server, "" if it may.
 func (d *Deployment) ObstacleTo(c *Case) string {
-	if (c.Route.Area.IsUnrecorded || c.Input == Generated) && !d.HasOwnStorage {
+	if (c.Route.Area.IsUnrecorded || c.Input == Generated || c.Property.Writes()) && !d.HasOwnStorage {
 		return NoOwnStorage
 	}
 	if !d.HasConsole && c.Sends(func(r *operations.Route) bool { return r.API == operations.Console }) {

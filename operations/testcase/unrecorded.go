@@ -12,12 +12,11 @@ const NoOwnStorage = "they need a single server that nacos-tck starts, with stor
 
 // In returns the line with which the steps of an area are parsed. The steps of an unrecorded area name its own operations.
 func (l *Line) In(a *operations.Area) *Line {
-	if !a.IsUnrecorded {
-		return l
-	}
-
 	within := *l
-	within.area = a
+	within.area = nil
+	if a.IsUnrecorded {
+		within.area = a
+	}
 	return &within
 }
 
@@ -46,7 +45,7 @@ func (l *Line) UnrecordedCases(r *operations.Route) []*Case {
 	if r.API == operations.Console && r.Routes["v3"] != "" {
 		all = slices.DeleteFunc(all, func(c *Case) bool { return r.IsWrite() && c.Class == Malformed })
 	} else {
-		all = slices.Concat(all, l.lifeCycleCases(all[0]), fileCases(all[0]))
+		all = slices.Concat(all, l.lifeCycleCases(all[0]), fileCases(all[0]), l.readProperties(all))
 	}
 
 	// Reads share the data of a state with the same name.

@@ -76,6 +76,7 @@ const (
 	PartProperty AnswerPart = "property"
 	PartEntries  AnswerPart = "entries"
 	PartOrder    AnswerPart = "order"
+	PartDelay    AnswerPart = "delay"
 )
 
 // AnswerClass says whether a request has worked, and why not.

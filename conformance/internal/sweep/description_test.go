@@ -106,7 +106,7 @@ func TestEachCaseHasOneIDAndOneCheck(t *testing.T) {
 		}
 
 		ids := map[string]bool{}
-		for _, byCheck := range []map[string][]*testcase.Case{s.standard.ByCheck, s.standard.Unjudged(), s.unrecorded(), s.inputs()} {
+		for _, byCheck := range []map[string][]*testcase.Case{s.standard.ByCheck, s.standard.Unjudged(), s.unrecorded(), s.inputs(), s.properties()} {
 			for check, cases := range byCheck {
 				for _, c := range cases {
 					if !checks[check] || (ids[c.ID()] && c.Expects != testcase.SameWording) {

@@ -1,7 +1,6 @@
 package sweep
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -11,7 +10,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/operations"
 	"github.com/nacos-tck/nacos-tck/operations/testcase"
-	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // InputsScenario sends the generated values, and needs a server with a data directory.
@@ -55,28 +53,6 @@ func (s *Sweep) inputChecks() (all []engine.Check) {
 
 func (s *Sweep) inputCheck(op *operations.Operation) engine.Check {
 	check := s.comparingCheck(InputsScenario, testcase.InputsCheck(op), "store the same for "+op.Name+" as in the baseline, also after a restart")
-
-	rule := &check.Rule
-	reason, obstacle := s.obstacleToInputs(op)
-	if reason != "" && (rule.Applies || obstacle == reports.ObstacleRelease) {
-		rule.Applies = false
-		rule.NotApplicableReason = reason
-		rule.Obstacle = obstacle
-	}
+	s.limitToCases(&check, op.Area, s.inputs()[check.ID], "the operation")
 	return check
-}
-
-func (s *Sweep) obstacleToInputs(op *operations.Operation) (string, reports.Obstacle) {
-	cases := s.inputs()[testcase.InputsCheck(op)]
-	isAllowed := func(c *testcase.Case) bool { return s.deployment.ObstacleTo(c) == "" }
-
-	switch {
-	case len(cases) == 0:
-		return "Nacos " + s.line.Version + " lacks the operation", reports.ObstacleRelease
-	case !slices.ContainsFunc(cases, isAllowed):
-		return s.deployment.ObstacleTo(cases[0]), reports.ObstacleSetting
-	case op.Area.Name == operations.AuthArea && !s.options.HasLogin:
-		return cmp.Or(s.options.NoLogin, "the check needs a server with a login"), reports.ObstacleNoLogin
-	}
-	return "", ""
 }

@@ -9,6 +9,9 @@
 //
 // For the classes of inputs, operations/classes.go generates the values and testcase/inputs.go the cases. send/inputs.go reads them
 // back around one shared restart.
+//
+// The properties of items relate several requests. testcase/life_cycles.go makes the cases that write, from the types of items in the
+// description, and testcase/read_properties.go the cases that only read.
 package sweep
 
 import (
@@ -116,6 +119,8 @@ type Sweep struct {
 	unrecorded func() map[string][]*testcase.Case
 	// inputs returns the cases of InputsScenario by check.
 	inputs func() map[string][]*testcase.Case
+	// properties returns the cases of the properties of items by check.
+	properties func() map[string][]*testcase.Case
 	// declared returns the routes in the jars, or nil.
 	declared func() (*routes.List, error)
 	// intercept lets the generated mutants change requests and answers.
@@ -148,6 +153,7 @@ func newSweep(o Options, standard *judge.Standard) *Sweep {
 	s.declared = sync.OnceValues(o.readRoutes)
 	s.unrecorded = sync.OnceValue(s.newUnrecordedCases)
 	s.inputs = sync.OnceValue(s.newInputCases)
+	s.properties = sync.OnceValue(func() map[string][]*testcase.Case { return s.propertyCasesOf(s.line) })
 	return s
 }
 
@@ -187,7 +193,7 @@ func (s *Sweep) casesOf(check string) []*testcase.Case {
 	if check == testcase.EnoughRightsCheck || check == testcase.MissingRightCheck {
 		return s.rightsCases(check)
 	}
-	return slices.Concat(s.standard.ByCheck[check], s.standard.Unjudged()[check], s.unrecorded()[check], s.inputs()[check])
+	return slices.Concat(s.standard.ByCheck[check], s.standard.Unjudged()[check], s.unrecorded()[check], s.inputs()[check], s.properties()[check])
 }
 
 // Select limits the scenarios to the cases of the checks that a plan runs.
@@ -243,7 +249,7 @@ func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 		suite.Scenarios = append(suite.Scenarios, s.scenario(a, testcase.NoRisk))
 	}
 
-	suite.Scenarios = append(suite.Scenarios, s.restartScenario(), s.routesScenario())
+	suite.Scenarios = append(suite.Scenarios, s.propertiesScenario(), s.restartScenario(), s.routesScenario())
 	suite.Scenarios = append(suite.Scenarios, s.settingScenarios()...)
 	suite.Scenarios = append(suite.Scenarios, s.logScenarios()...)
 	suite.Scenarios = append(suite.Scenarios, s.oldDataScenarios()...)
@@ -269,6 +275,7 @@ func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 	suite.Checks = append(suite.Checks, s.oldDataChecks()...)
 	suite.Checks = append(suite.Checks, s.unrecordedChecks()...)
 	suite.Checks = append(suite.Checks, s.inputChecks()...)
+	suite.Checks = append(suite.Checks, s.propertyChecks()...)
 	return suite
 }
 

@@ -3,20 +3,21 @@ area: ai
 releases: 3.2.0..
 probe: list-agents
 inDatabase: true
+sleepsInWrites: true
 
 parameters:
-  namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}"}
+  namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}", variants: [public]}
   name: {class: name, as: {all: agentName}, names: true, ordinary: "tck-a-{id}", malformed: [<absent>]}
   # Each content has this word, so a read shows which write has stored it.
   word: {ordinary: new}
-  written: {ordinary: 1.0.0}
+  written: {ordinary: 1.0.0, twin: 2.0.0}
   # The server only stores the addresses of a card.
   agentCard:
     isJSON: true
     ordinary: '{"name":"{name}","description":"{word} 中文","version":"{written}","protocolVersion":"0.3.0","preferredTransport":"JSONRPC","url":"http://{address}:11/{word}","skills":[{"id":"{word}","name":"{word}"}]}'
     valid: ['{"name":"{name}","version":"{written}","supportedInterfaces":[{"url":"http://{address}:12","protocolBinding":"GRPC","protocolVersion":"1.0"}]}']
     malformed: [<absent>, '{"name":"{name}","version":"1.0.0"}']
-  registrationType: {ordinary: SERVICE, valid: [<absent>, URL], malformed: [unknown]}
+  registrationType: {ordinary: SERVICE, valid: [<absent>, URL], malformed: [unknown], variants: [URL]}
   askedType: {as: {all: registrationType}, valid: [URL]}
   setAsLatest: {isJSON: true}
   version: {valid: [1.0.0, 2.0.0, 9.0.0]}
@@ -36,6 +37,7 @@ states:
   released: [&old create-agent word=old]
   revised: [*old, update-agent word=second written=2.0.0]
   superseded: [*old, update-agent word=second written=2.0.0 setAsLatest=true]
+  begun: [create-agent word=first written=0.1.0]
   running: [*old, register-agent-endpoint]
   several: ["create-agent name=tck-z-{id}", *old, create-agent name=$-x, create-agent namespace=$_x]
 
@@ -101,5 +103,25 @@ operations:
     given: several
     cases:
       for an exact name: {with: "search=accurate pattern=tck-a-{id}"}
+
+itemTypes:
+  - name: agent
+    update: update-agent word=changed
+    other: word=other
+    reads: [get-agent, get-agent.grpc, list-agent-versions, list-agents]
+    creations: {HTTP: [create-agent], gRPC: [create-agent.grpc]}
+    changes: {with a second version: [update-agent written=2.0.0 setAsLatest=true], with an endpoint: [register-agent-endpoint]}
+    deletions: {deleted: [delete-agent]}
+  - name: agent version
+    given: begun
+    with: version={written}
+    key: [written]
+    update: update-agent word=changed
+    other: word=other
+    reads: [get-agent, get-agent version=<absent>, list-agent-versions]
+    creations: {HTTP: [update-agent], gRPC: [create-agent.grpc]}
+    deletions: {deleted: [delete-agent]}
+
+lists: [list-agents]
 
 item: {name: name, given: released, reads: [get-agent], deletion: delete-agent}

@@ -3,9 +3,10 @@ area: ai
 releases: 3.2.0..
 probe: list-agentspecs
 inDatabase: true
+sleepsInWrites: true
 
 parameters:
-  namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}"}
+  namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}", variants: [public]}
   name: {class: name, as: {all: agentSpecName}, names: true, ordinary: "tck-w-{id}", malformed: [<absent>]}
   # Each content has this word, so a read shows which write has stored it.
   word: {ordinary: new}
@@ -19,7 +20,7 @@ parameters:
   agentSpecCard:
     ordinary: '{"name":"{name}","description":"{word}","content":"{}","resource":{"a":{"name":"a.md","type":"config","content":"{word}"}}}'
     malformed: [<absent>, "{", "{}"]
-  version: {ordinary: 0.0.1, valid: [<absent>]}
+  version: {ordinary: 0.0.1, valid: [<absent>], twin: 0.0.2}
   targetVersion: {valid: [2.0.0], malformed: [x]}
   basedOnVersion: {}
   updateLatestLabel: {valid: ["false"]}
@@ -178,5 +179,23 @@ operations:
     given: several
     cases:
       for an exact name: {with: "search=accurate pattern=tck-w-{id}"}
+
+itemTypes:
+  - name: agent specification
+    update: update-agentspec-draft word=changed
+    other: word=other
+    reads: [get-agentspec, get-agentspec-version, list-agentspecs]
+    creations: {uploaded: [upload-agentspec]}
+    changes: {published: [force-publish-agentspec, label-agentspec], tagged: [tag-agentspec, set-agentspec-scope]}
+    deletions: {deleted: [delete-agentspec]}
+  - name: agent specification version
+    with: askedVersion={version}
+    key: [version]
+    other: word=other
+    reads: [get-agentspec-version, query-agentspec, query-agentspec askedVersion=<absent>]
+    creations: {uploaded: [upload-agentspec, force-publish-agentspec]}
+    deletions: {taken offline: [take-agentspec-offline]}
+
+lists: [list-agentspecs]
 
 item: {name: name, given: draft, reads: [get-agentspec-version], deletion: delete-agentspec}

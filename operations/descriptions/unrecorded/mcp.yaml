@@ -3,14 +3,15 @@ area: ai
 releases: 3.2.0..
 probe: list-mcp-servers
 inDatabase: true
+sleepsInWrites: true
 
 parameters:
-  namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}"}
+  namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}", variants: [public]}
   name: {class: name, as: {all: mcpName}, names: true, ordinary: "tck-m-{id}", malformed: [<absent>]}
   # Each content has this word, so a read shows which write has stored it.
   word: {ordinary: new}
-  written: {ordinary: 1.0.0}
-  protocol: {ordinary: mcp-sse}
+  written: {ordinary: 1.0.0, twin: 2.0.0}
+  protocol: {ordinary: mcp-sse, variants: [stdio, mcp-streamable, http]}
   serverSpecification:
     isJSON: true
     ordinary: '{"name":"{name}","description":"{word}","protocol":"{protocol}","frontProtocol":"{protocol}","versionDetail":{"version":"{written}"},"remoteServerConfig":{"exportPath":"/{word}"}}'
@@ -20,11 +21,12 @@ parameters:
     ordinary: '{"tools":[{"name":"{word}","description":"中文","inputSchema":{"type":"object"}}],"toolsMeta":{"{word}":{"enabled":true}}}'
     valid: [<absent>]
   resourceSpecification: {isJSON: true, valid: ['{"resources":[{"name":"{word}","uri":"tck:{word}"}]}']}
-  # Not the type DIRECT: it registers a persistent instance, and only a setting of its cluster keeps the server from probing that address.
   endpointSpecification:
     isJSON: true
     ordinary: '{"type":"REF","data":{"namespaceId":"{namespace}","groupName":"tck-g-{id}","serviceName":"{name}","transportProtocol":"http"}}'
     valid: [<absent>]
+    # This type registers a persistent instance without health checks, at a loopback address.
+    variants: ['{"type":"DIRECT","data":{"address":"{address}","port":"{port}","transportProtocol":"http"}}']
   latest: {}
   version: {valid: [1.0.0, 2.0.0, 9.0.0]}
   host: {as: {all: address}, ordinary: "{address}", malformed: [<absent>]}
@@ -39,6 +41,7 @@ states:
   released: [&old create-mcp-server word=old]
   revised: [*old, update-mcp-server word=second written=2.0.0 latest=false]
   superseded: [*old, update-mcp-server word=second written=2.0.0]
+  begun: [create-mcp-server word=first written=0.1.0 port=10]
   running: [*old, register-mcp-endpoint]
   several: ["create-mcp-server name=tck-z-{id}", *old, create-mcp-server name=$-x, create-mcp-server namespace=$_x]
 
@@ -93,5 +96,26 @@ operations:
     given: several
     cases:
       for an exact name: {with: "search=accurate pattern=tck-m-{id}"}
+
+itemTypes:
+  - name: MCP server
+    with: endpointSpecification=$
+    update: update-mcp-server word=changed port=13
+    other: word=other port=12
+    reads: [get-mcp-server, get-mcp-server.grpc, list-mcp-servers]
+    creations: {HTTP: [create-mcp-server], gRPC: [create-mcp-server.grpc]}
+    changes: {with a second version: [update-mcp-server written=2.0.0 port=14], with an endpoint: [register-mcp-endpoint]}
+    deletions: {deleted: [delete-mcp-server]}
+  - name: MCP server version
+    given: begun
+    with: version={written} endpointSpecification=$
+    key: [written]
+    update: update-mcp-server word=changed port=13
+    other: word=other port=12
+    reads: [get-mcp-server, get-mcp-server version=<absent>]
+    creations: {HTTP: [update-mcp-server], gRPC: [create-mcp-server.grpc]}
+    deletions: {deleted: [delete-mcp-server]}
+
+lists: [list-mcp-servers]
 
 item: {name: name, given: released, reads: [get-mcp-server], deletion: delete-mcp-server}

@@ -3,9 +3,10 @@ area: ai
 releases: 3.2.0..
 probe: list-prompts
 inDatabase: true
+sleepsInWrites: true
 
 parameters:
-  namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}"}
+  namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}", variants: [public]}
   name: {class: name, as: {all: promptKey}, names: true, ordinary: "tck-p-{id}", malformed: [<absent>]}
   # Each content has this word, so a read shows which write has stored it.
   word: {ordinary: new}
@@ -14,7 +15,7 @@ parameters:
   description: {ordinary: "{word}", valid: [<absent>]}
   commitMsg: {ordinary: "{word} message", valid: [<absent>]}
   label: {ordinary: stable, valid: [latest], malformed: [<absent>]}
-  version: {ordinary: 0.0.1, valid: [<absent>]}
+  version: {ordinary: 0.0.1, valid: [<absent>], twin: 0.0.2}
   targetVersion: {valid: [2.0.0], malformed: [x]}
   basedOnVersion: {}
   updateLatestLabel: {valid: ["false"]}
@@ -185,5 +186,23 @@ operations:
     parameters: [namespace, name, description, bizTags]
     given: draft
     reads: [get-prompt]
+
+itemTypes:
+  - name: prompt
+    update: update-prompt-draft word=changed
+    other: word=other
+    reads: [get-prompt, get-prompt-version, list-prompts]
+    creations: {HTTP: [create-prompt-draft]}
+    changes: {published: [force-publish-prompt, label-prompt], tagged: [tag-prompt, describe-prompt]}
+    deletions: {deleted: [delete-prompt]}
+  - name: prompt version
+    with: version=$ askedVersion={version}
+    key: [version]
+    other: word=other
+    reads: [get-prompt-version, query-prompt, query-prompt.grpc askedVersion=<absent>]
+    creations: {HTTP: [create-prompt-draft, force-publish-prompt]}
+    deletions: {taken offline: [take-prompt-offline]}
+
+lists: [list-prompts]
 
 item: {name: name, given: draft, reads: [get-prompt-version], deletion: delete-prompt}

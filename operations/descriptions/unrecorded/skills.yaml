@@ -3,9 +3,10 @@ area: ai
 releases: 3.2.0..
 probe: list-skills
 inDatabase: true
+sleepsInWrites: true
 
 parameters:
-  namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}"}
+  namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}", variants: [public]}
   name: {class: name, as: {all: skillName}, names: true, ordinary: "tck-s-{id}", malformed: [<absent>]}
   # Each content has this word, so a read shows which write has stored it.
   word: {ordinary: new}
@@ -26,7 +27,7 @@ parameters:
     ordinary: '{"name":"{name}","description":"{word}","skillMd":"The {word} card","resource":{"a":{"name":"a.md","type":"references","content":"{word}"}}}'
     malformed: [<absent>, "{", "{}"]
   commitMsg: {ordinary: "{word} message", valid: [<absent>]}
-  version: {ordinary: 0.0.1, valid: [<absent>]}
+  version: {ordinary: 0.0.1, valid: [<absent>], twin: 0.0.2}
   targetVersion: {valid: [2.0.0], malformed: [x]}
   basedOnVersion: {}
   updateLatestLabel: {valid: ["false"]}
@@ -190,5 +191,22 @@ operations:
     given: several
     cases:
       for an exact name: {with: "search=accurate pattern=tck-s-{id}"}
+
+itemTypes:
+  - name: skill
+    update: update-skill-draft word=changed
+    other: word=other
+    reads: [get-skill, get-skill-version, list-skills]
+    creations: {uploaded: [upload-skill], from a card: [create-skill-draft]}
+    changes: {published: [force-publish-skill, label-skill], tagged: [tag-skill, set-skill-scope]}
+    deletions: {deleted: [delete-skill]}
+  - name: skill version
+    key: [version]
+    other: word=other
+    reads: [get-skill-version, get-skill]
+    creations: {uploaded: [upload-skill, force-publish-skill]}
+    deletions: {taken offline: [take-skill-offline]}
+
+lists: [list-skills]
 
 item: {name: name, given: draft, reads: [get-skill-version], deletion: delete-skill}

@@ -62,10 +62,8 @@ func (l *lifeCycle) isPossible() bool {
 		return true
 	}
 
-	heartbeats := operations.Load().Operations["register"].Heartbeats
 	return !slices.ContainsFunc(slices.Concat(l.change, l.deletion), func(s describedStep) bool {
-		isOfClient := s.IsEphemeral || s.Effect == operations.Deletes || slices.Contains(heartbeats, s.Name)
-		return isOfClient && s.over != first.over
+		return s.IsOfOwner() && s.over != first.over
 	})
 }
 
@@ -89,7 +87,7 @@ func (l *lifeCycle) isHarmless() bool {
 }
 
 // unchangedLifeCycles returns each creation of a type with each way in which that item can leave.
-func unchangedLifeCycles(t operations.ItemType) (all []lifeCycle) {
+func unchangedLifeCycles(t *operations.ItemType) (all []lifeCycle) {
 	for _, creation := range slices.Sorted(maps.Keys(t.Creations)) {
 		created := lifeCycle{creation: parseSteps(t.Creations[creation])}
 		add := func(end string, leaves leaving, deletion []string) {
@@ -148,7 +146,7 @@ func ShareItems(kinds []Kind) []Kind {
 	return shared
 }
 
-func rowsOf(t operations.ItemType) (rows []row) {
+func rowsOf(t *operations.ItemType) (rows []row) {
 	for _, l := range unchangedLifeCycles(t) {
 		rows = append(rows, l.row(t.Name))
 
@@ -169,7 +167,9 @@ func rowsOf(t operations.ItemType) (rows []row) {
 func describedRows() (rows []row) {
 	for _, area := range slices.Backward(operations.Load().Areas) {
 		for _, t := range area.ItemTypes {
-			rows = append(rows, rowsOf(t)...)
+			if !t.IsOnlyForGate {
+				rows = append(rows, rowsOf(t)...)
+			}
 		}
 	}
 	return rows

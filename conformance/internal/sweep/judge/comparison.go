@@ -144,6 +144,8 @@ func (res *Results) differences(c *testcase.Case, earlier []reports.Difference) 
 		switch {
 		case c.Form == testcase.Sequence: // the steps before the changed answer can be writes
 			d.Requests = append(d.Requests, reads[:change.Answer]...)
+		case c.Form == testcase.NextRead:
+			d.Requests = last.Commands[last.Request:]
 		case c.Form == testcase.AllPages:
 			d.Requests = append(d.Requests, reads...)
 		case change.Answer > 0:

@@ -62,9 +62,11 @@ type Attempt struct {
 	expiresAt time.Time
 	// hasOldInstances is true for a read of a shared state that has outlived its instances.
 	hasOldInstances bool
-	// began is when the creation of a shared state has begun, and creation the time that it has taken.
+	// began is when a sequence or the creation of a shared state has begun, and creation the time that it has taken.
 	began    time.Time
 	creation time.Duration
+	// onPush gets the messages on the connections that the attempt opens later. It can be nil.
+	onPush func(wire.StreamMessage)
 	// errorsOf is the case for which errors of the server count, or nil. lastErrors has the kind of the last answer of each route.
 	errorsOf   *testcase.Case
 	lastErrors map[string]string

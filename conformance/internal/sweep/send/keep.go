@@ -194,8 +194,12 @@ func (col *Collector) furtherRounds(cases []*testcase.Case) [][]*testcase.Case {
 	return append(slices.Repeat([][]*testcase.Case{samples}, baseline.OrderSamples), second)
 }
 
-// isCostly reports whether each attempt leaves rows on a server that outlasts the run. One attempt that fits the recording is then enough.
+// isCostly reports whether each attempt leaves rows on a server that outlasts the run, or has many tries. One attempt that fits the
+// recording is then enough.
 func (col *Collector) isCostly(c *testcase.Case) bool {
+	if c.Form == testcase.NextRead {
+		return true
+	}
 	return !col.run.Deployment.MayLeaveData && c.Route.IsWrite() && c.Route.Area.Name == operations.ConfigArea
 }
 

@@ -18,11 +18,16 @@ import (
 
 // read sends a case that changes nothing.
 func (a *Attempt) read(ctx context.Context, c *testcase.Case) {
-	if c.Form == testcase.AllPages {
+	switch {
+	case c.Property == testcase.Pages:
+		a.readPages(ctx, c)
+	case c.Form == testcase.AllPages:
 		a.readAllPages(ctx, c)
-		return
+	case c.Form == testcase.UntilPush:
+		a.readUntilPush(ctx, c)
+	default:
+		a.observe(c, a.sendCase(ctx, c))
 	}
-	a.observe(c, a.sendCase(ctx, c))
 }
 
 // sendCase sends the request that a case is about, as its caller.

@@ -33,6 +33,8 @@ const (
 	mostKeptCases = 640
 	// mostRequests is how many of them have a request on the server, so that the timed scenarios beside them are not disturbed.
 	mostRequests = 3
+	// mostSleepingWrites is how many further requests may be there, if the server sleeps for most of their time.
+	mostSleepingWrites = 12
 )
 
 // Run sends the cases of one scenario to a server.
@@ -56,6 +58,8 @@ type Run struct {
 	expectCases func(int)
 	// turns limits the requests on the server, places the cases under way, and alone the cases that must not run side by side.
 	turns, places, alone chan struct{}
+	// sleepingTurns limits the writes of the areas with SleepsInWrites, in place of turns.
+	sleepingTurns chan struct{}
 
 	clientsMu sync.Mutex
 	clients   map[clientKey]*wire.HTTPClient
@@ -83,7 +87,7 @@ func NewRun(target *fixtures.Target, d *testcase.Deployment, oracle *judge.Oracl
 		Line: d.Line, Deployment: d, Oracle: oracle, Answers: answers, Target: target,
 		space: newID(), secret: strings.ToLower(rand.Text()),
 		turns: make(chan struct{}, mostRequests), places: make(chan struct{}, places), alone: make(chan struct{}, 1),
-		clients: map[clientKey]*wire.HTTPClient{},
+		sleepingTurns: make(chan struct{}, mostSleepingWrites), clients: map[clientKey]*wire.HTTPClient{},
 	}
 }
 
@@ -103,6 +107,16 @@ func (r *Run) CloseClients() {
 func (r *Run) TakeTurn() (end func()) {
 	r.turns <- struct{}{}
 	return func() { <-r.turns }
+}
+
+// takeTurnFor waits until the server may get a request of a route.
+func (r *Run) takeTurnFor(route *operations.Route) (end func()) {
+	if !route.Area.SleepsInWrites || !route.IsWrite() {
+		return r.TakeTurn()
+	}
+
+	r.sleepingTurns <- struct{}{}
+	return func() { <-r.sleepingTurns }
 }
 
 func (r *Run) httpClient(isConsole bool, credentials wire.Credentials) *wire.HTTPClient {
@@ -192,8 +206,8 @@ const twinsState = "twins"
 func (r *Run) shared(c *testcase.Case) (sharedState, []testcase.Step) {
 	area := c.Route.Area
 	switch {
-	case c.Form == testcase.Sequence:
-		return sharedState{area: area}, nil
+	case c.Form == testcase.Sequence || c.Form == testcase.NextRead:
+		return sharedState{area: area, name: c.Needs, hasOwnSpace: c.Needs != ""}, r.Line.Parse(area.States[c.Needs])
 	case c.Class == testcase.ByCaller:
 		return r.sharedByCallers(c)
 	case c.Route.IsWrite():
@@ -298,7 +312,7 @@ func (a *Attempt) attemptAll(ctx context.Context, cases []*testcase.Case, record
 
 		// A new case queues behind the requests of the others. So a slow server gets fewer at once, and their instances do not expire.
 		a.run.places <- struct{}{}
-		endTurn := a.run.TakeTurn()
+		endTurn := a.run.takeTurnFor(c.Route)
 		endTurn()
 
 		attempts.Go(func() {
@@ -336,6 +350,8 @@ func (a *Attempt) attemptOnce(ctx context.Context, c *testcase.Case, record func
 		own.Discarded = a.Discarded
 	case c.Form == testcase.Sequence:
 		own.sendSequence(ctx, c)
+	case c.Form == testcase.NextRead:
+		own.countStaleReads(ctx, c)
 	case c.Class == testcase.ByCaller:
 		own.write(ctx, sent)
 	case c.Route.IsWrite():

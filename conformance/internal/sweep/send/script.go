@@ -36,7 +36,11 @@ func (a *Attempt) commands(c *testcase.Case) (all []string) {
 		case i == a.request && c.Caller != nil && !a.Whole.IsBlocked:
 			line = "(TOKEN=" + tokenInScript(c.Caller) + "; " + line + ")"
 		}
-		all = append(all, line+a.pauseAfter(i))
+
+		if c.Form != testcase.NextRead || i < a.request {
+			line += a.pauseAfter(i)
+		}
+		all = append(all, line)
 	}
 	return all
 }

@@ -50,7 +50,7 @@ func (a *Attempt) Send(ctx context.Context, r *operations.Route, with operations
 // sendBroken is send with further variables that make the request malformed.
 func (a *Attempt) sendBroken(ctx context.Context, r *operations.Route, with, broken operations.Variables) Response {
 	send := a.Prepare(ctx, r, with, broken)
-	defer a.run.TakeTurn()()
+	defer a.run.takeTurnFor(r)()
 
 	// The time alone decides about a repetition, so a quick answer that lacks data still counts.
 	const mostTries = 4
@@ -117,6 +117,7 @@ func (a *Attempt) connect(ctx context.Context, r operations.Request, name string
 	o := a.run.Target.GRPCOptions()
 	o.Credentials = a.credentials
 	o.ConfigMetrics = EchoKeys
+	o.Received = a.onPush
 	o.ClientIP = a.Variables["address"]
 	if name != "" { // lists show clients with one address as one
 		o.ClientIP = fmt.Sprintf("127.1.1.%d", name[0])

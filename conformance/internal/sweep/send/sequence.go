@@ -3,6 +3,7 @@ package send
 import (
 	"context"
 	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -19,27 +20,11 @@ import (
 // loggedIn is the caller with the token of the last login of a sequence.
 const loggedIn = "user"
 
-// sendSequence sends each step of a case once, in a separate namespace. The steps after the request of the case may write too.
+// sendSequence sends each step of a case once. The steps after the request of the case may write too.
 func (a *Attempt) sendSequence(ctx context.Context, c *testcase.Case) {
-	a.Variables["space"] = a.Variables["id"]
-	maps.Copy(a.Variables, c.ForAllSteps)
-	a.tokens = map[string]wire.Credentials{"": a.credentials, "forger": client.Token("forged")}
-	a.senders = map[int]string{}
-	a.waits = map[int]time.Duration{}
-
-	for _, s := range c.Given {
-		if s.Route == nil {
-			a.waitInSequence(ctx, s.Wait)
-			continue
-		}
-
-		answer := a.sendAsCaller(ctx, s)
-		result := view.OutcomeOf(s.Route, answer.Answer)
-		hasYielded := s.Route.TakeYields(answer.Body, a.Variables)
-		if result != compare.Accepted || !hasYielded {
-			a.block(s, answer, result)
-			return
-		}
+	isCreated := a.beginSequence(ctx, c)
+	if !isCreated {
+		return
 	}
 
 	changesOfState := len(a.changes)
@@ -56,6 +41,50 @@ func (a *Attempt) sendSequence(ctx context.Context, c *testcase.Case) {
 		} else {
 			a.Whole.Reads = append(a.Whole.Reads, a.answerTo(ctx, c, s))
 		}
+	}
+	a.discardIfExpired(c)
+}
+
+// beginSequence sends the steps before the request of a case, in a separate namespace. It returns false if the server refuses a step.
+func (a *Attempt) beginSequence(ctx context.Context, c *testcase.Case) bool {
+	if c.Needs == "" {
+		a.Variables["space"] = a.Variables["id"]
+	}
+	maps.Copy(a.Variables, c.ForAllSteps)
+	a.tokens = map[string]wire.Credentials{"": a.credentials, "forger": client.Token("forged")}
+	a.senders = map[int]string{}
+	a.waits = map[int]time.Duration{}
+	a.began = time.Now()
+
+	for _, s := range c.Given {
+		if s.Route == nil {
+			a.waitInSequence(ctx, s.Wait)
+			continue
+		}
+
+		answer := a.sendAsCaller(ctx, s)
+		result := view.OutcomeOf(s.Route, answer.Answer)
+		hasYielded := s.Route.TakeYields(answer.Body, a.Variables)
+		if result != compare.Accepted || !hasYielded {
+			a.block(s, answer, result)
+			return false
+		}
+	}
+	return true
+}
+
+// discardIfExpired discards a life cycle that has taken so long that the server may have dropped its instances or its connections.
+func (a *Attempt) discardIfExpired(c *testcase.Case) {
+	needsHeartbeats := func(s testcase.Step) bool { return s.IsEphemeral() && s.Route.API != operations.GRPC }
+
+	switch {
+	case c.Property == "" || time.Since(a.began) < instanceLife:
+	case c.Route.Area.Name == operations.NamingArea && slices.ContainsFunc(c.Requests(), needsHeartbeats):
+		a.discard(expiredData)
+	case c.Route.Name == "lock" || c.Route.Name == "unlock":
+		a.discard(expiredData)
+	case a.hasLostConnection():
+		a.discard(lostConnection)
 	}
 }
 
@@ -85,11 +114,16 @@ func (a *Attempt) awaitStatus(ctx context.Context, status string) {
 }
 
 func (a *Attempt) answerTo(ctx context.Context, c *testcase.Case, s testcase.Step) baseline.Answer {
+	return a.wholeAnswer(c, s, a.sendAsCaller(ctx, s))
+}
+
+func (a *Attempt) wholeAnswer(c *testcase.Case, s testcase.Step, response Response) baseline.Answer {
 	reader := a.WholeReader(s.Route, s.With)
 	reader.Entries = c.Entries
 	reader.ShowsOthers = reader.ShowsOthers && c.Entries != baseline.AllEntries
+	reader.IgnoresOrder = c.Property != ""
 
-	answer, _ := a.ReadWhole(reader, a.sendAsCaller(ctx, s))
+	answer, _ := a.ReadWhole(reader, response)
 	return answer
 }
 

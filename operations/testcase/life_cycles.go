@@ -1,0 +1,150 @@
+package testcase
+
+import (
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/operations"
+)
+
+// PropertyCases returns the cases of all PropertiesOfItems for the types of an area.
+func (l *Line) PropertyCases(a *operations.Area) (all []*Case) {
+	for _, t := range a.ItemTypes {
+		for _, it := range l.itemsOf(a, t) {
+			all = slices.Concat(all, it.atOnceCases(), it.apartCases(), it.remainsCases(), []*Case{it.lifeCycleCase()})
+		}
+	}
+	return all
+}
+
+// newCase returns a case that is about the last of some steps. Each earlier write can take effect before the next step.
+func (it *item) newCase(p Property, steps []Step, details ...string) *Case {
+	request := steps[len(steps)-1]
+	return &Case{
+		Route: request.Route, ForRequestAndReads: request.With, Given: inTurn(steps[:len(steps)-1]),
+		Name: p.caseName(slices.Concat(it.description, details)...), OwnCheck: p.CheckOf(it.area, it.kind),
+		Property: p, Form: Sequence, Origin: Extra, Needs: it.sharedState(),
+	}
+}
+
+// inTurn puts a pause after each write.
+func inTurn(steps []Step) (all []Step) {
+	for _, s := range steps {
+		all = append(all, s)
+		if s.IsWrite() {
+			all = append(all, Step{Wait: Pause})
+		}
+	}
+	return all
+}
+
+// writeAndRead returns nothing for an item that lacks those writes.
+func writeAndRead(writes, reads []Step) []Step {
+	if writes == nil {
+		return nil
+	}
+	return slices.Concat(inTurn(writes), reads)
+}
+
+var firstPause = []Step{{Wait: Pause}}
+
+// lifeCycleCase creates, changes and deletes the item, and reads it after each step.
+func (it *item) lifeCycleCase() *Case {
+	c := it.newCase(LifeCycle, slices.Concat(it.state(nil), it.create()))
+
+	reads := slices.Concat(it.reads(), it.lists(it.area))
+	c.Reads = slices.Concat(firstPause, reads, writeAndRead(it.update(), reads), writeAndRead(it.deletion(), reads))
+	return c
+}
+
+// apartCases create a twin that differs in one part of the key and in its content. Both are read while the first is changed and deleted.
+func (it *item) apartCases() (all []*Case) {
+	for _, key := range it.kind.KeyOf(it.creation[0].Route) {
+		twin := it.withOtherContent().with(operations.Variables{key: it.area.Parameters[key].TwinValue()})
+
+		state := it.state(nil)
+		for i, s := range twin.state(nil) {
+			if !state[i].hasSameNames(s) {
+				state = append(state, s)
+			}
+		}
+
+		c := it.newCase(Apart, slices.Concat(state, it.create(), twin.create()), "another "+key)
+		both := slices.Concat(it.reads(), twin.reads())
+		c.Reads = slices.Concat(firstPause, both, writeAndRead(it.update(), both), writeAndRead(it.deletion(), both))
+		all = append(all, c)
+	}
+	return all
+}
+
+// hasSameNames reports whether two steps with one route are for the same item.
+func (s Step) hasSameNames(other Step) bool {
+	a := s.Route.Area
+	return !slices.ContainsFunc(s.Route.Inputs(), func(key string) bool {
+		return a.Parameters[key].Names && a.Expand("{"+key+"}", s.With) != a.Expand("{"+key+"}", other.With)
+	})
+}
+
+// remainsCases delete the item in each way, and after each change. They then read the item and all lists, and create the item again.
+func (it *item) remainsCases() (all []*Case) {
+	deletions := it.ways(it.kind.Deletions)
+	for _, deletion := range deletions {
+		all = append(all, it.remainsCase(nil, deletion.steps, deletion.name))
+	}
+
+	if len(deletions) > 0 {
+		for _, change := range it.ways(it.kind.Changes) {
+			all = append(all, it.remainsCase(change.steps, deletions[0].steps, change.name, deletions[0].name))
+		}
+	}
+	return all
+}
+
+func (it *item) remainsCase(change, deletion []Step, details ...string) *Case {
+	c := it.newCase(NoRemains, slices.Concat(it.state(change), it.create(), change, deletion), details...)
+
+	again := it.withOtherContent().bare()
+	reads := it.reads(change...)
+	c.Reads = slices.Concat(firstPause, reads, it.lists(it.areasOfNamespace()...), writeAndRead(again.create(), reads))
+	return c
+}
+
+// atOnceCases read the item right after each write. Their many tries are too costly for each variant, and for a write that hashes a password.
+func (it *item) atOnceCases() (all []*Case) {
+	reads := it.reads()
+	if it.isVariant || it.creation[0].Route.IsCostly || slices.ContainsFunc(reads, Step.IsWrite) {
+		return nil
+	}
+
+	add := func(steps []Step, details ...string) *Case {
+		c := it.newCase(AtOnce, slices.Concat(it.state(nil), steps), details...)
+		c.Form = NextRead
+		c.Reads = reads
+		all = append(all, c)
+		return c
+	}
+	addRead := func(steps []Step, details ...string) *Case {
+		c := add(steps, details...)
+		c.ReadsFirst = true
+		return c
+	}
+
+	add(it.create(), "created")
+	addRead(it.create(), "created after a read")
+
+	// A stored item is the same for each way of creation. An ephemeral one belongs to its transport.
+	if !it.isMain && !it.create()[0].IsEphemeral() {
+		return all
+	}
+
+	if update := it.update(); update != nil {
+		addRead(slices.Concat(it.create(), update), "changed")
+	}
+
+	if deletion := it.deletion(); deletion != nil {
+		addRead(slices.Concat(it.create(), deletion), "deleted")
+		if len(it.creation) == 1 {
+			addRead(slices.Concat(it.create(), deletion), "deleted and created again").Rival = it.create()[0]
+		}
+	}
+	return all
+}
