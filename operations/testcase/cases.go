@@ -39,6 +39,8 @@ type Case struct {
 
 	// Property is empty unless the case tests how several requests relate.
 	Property Property
+	// Item is the kind of item that such a case writes, and Variant the parameter that chooses a variant of the item. Both can be empty.
+	Item, Variant string
 	// Needs is the state that such cases share, or empty if each has its own namespace.
 	Needs string
 	// ReadsFirst is true if a case of the form NextRead also sends its reads before its request, so that caches have the old answers.
@@ -363,6 +365,14 @@ func (l *Line) AllCases() (all []*Case) {
 		}
 	}
 	return all
+}
+
+// Inputs returns the parameters to which the case gives other values. The variables that all cases of an item have do not count.
+func (c *Case) Inputs() []string {
+	if c.Item != "" {
+		return strings.Fields(c.Variant)
+	}
+	return slices.Sorted(maps.Keys(c.ForAllSteps.And(c.ForRequestAndReads).And(c.ForRequest)))
 }
 
 // HasWholeAnswers is false for a race, where either order is right, and for a copy of a case that is about its wording.

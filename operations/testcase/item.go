@@ -14,9 +14,10 @@ type item struct {
 	kind *operations.ItemType
 	// description names the type, the way and the variant.
 	description []string
-	// isMain is true for the first way of a type, without a variant.
-	isMain, isVariant bool
-	creation          []Step
+	// isMain is true for the first way of a type. variant is the parameter that has one of its Variants, or is empty.
+	isMain   bool
+	variant  string
+	creation []Step
 	// variables hold for each step that has no other value.
 	variables operations.Variables
 }
@@ -50,7 +51,7 @@ func (it *item) variants() (all []*item) {
 		for _, value := range p.Variants {
 			variant := it.with(operations.Variables{key: value})
 			variant.description = append(slices.Clip(it.description), describeValue(key, p, value))
-			variant.isVariant = true
+			variant.variant = key
 			all = append(all, variant)
 		}
 	}

@@ -22,7 +22,7 @@ func (it *item) newCase(p Property, steps []Step, details ...string) *Case {
 	return &Case{
 		Route: request.Route, ForRequestAndReads: request.With, Given: inTurn(steps[:len(steps)-1]),
 		Name: p.caseName(slices.Concat(it.description, details)...), OwnCheck: p.CheckOf(it.area, it.kind),
-		Property: p, Form: Sequence, Origin: Extra, Needs: it.sharedState(),
+		Property: p, Item: it.kind.Name, Variant: it.variant, Form: Sequence, Origin: Extra, Needs: it.sharedState(),
 	}
 }
 
@@ -111,7 +111,7 @@ func (it *item) remainsCase(change, deletion []Step, details ...string) *Case {
 // atOnceCases read the item right after each write. Their many tries are too costly for each variant, and for a write that hashes a password.
 func (it *item) atOnceCases() (all []*Case) {
 	reads := it.reads()
-	if it.isVariant || it.creation[0].Route.IsCostly || slices.ContainsFunc(reads, Step.IsWrite) {
+	if it.variant != "" || it.creation[0].Route.IsCostly || slices.ContainsFunc(reads, Step.IsWrite) {
 		return nil
 	}
 

@@ -47,6 +47,10 @@ type AnswerChange struct {
 	Step int `json:"step,omitempty"`
 	// IsTime is true if a time has moved against the other times of its item, or against the clock of the server.
 	IsTime bool `json:"time,omitempty"`
+	// Relation is the property of items that the case tests, such as "apart", and Item the kind of item. Both are empty for other cases,
+	// and Item also for the pages of a list.
+	Relation string `json:"relation,omitempty"`
+	Item     string `json:"item,omitempty"`
 }
 
 // These texts stand for the value of a list or an object. Its entries and properties are compared one by one, and have differences of
@@ -115,6 +119,7 @@ const (
 	otherStatus form = iota
 	otherWording
 	otherOrder
+	staleRead
 	otherBody
 	otherValue
 	removedProperty
@@ -129,6 +134,8 @@ func (a AnswerChange) form() form {
 		return otherWording
 	case PartOrder:
 		return otherOrder
+	case PartDelay:
+		return staleRead
 	case PartProperty:
 		return a.formOfProperty()
 	case PartEntries:

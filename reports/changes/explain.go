@@ -22,6 +22,7 @@ func explain(all []*Member) {
 	// The writes come before the reads, because the cases of a read need writes for their data.
 	explainByWrites(unexplained(all))
 	explainByReads(unexplained(all))
+	explainSequences(all)
 	explainByFreshData(unexplained(all))
 	explainByFirstOutcome(all)
 	explainByOtherCases(all)
@@ -145,7 +146,7 @@ func (d Difference) isOfWrittenData() bool {
 func directChanges(all []*Member) map[sighting][]*Member {
 	direct := map[sighting][]*Member{}
 	for _, d := range all {
-		if !d.IsEffect && d.Answer.AgedItem == "" {
+		if !d.IsEffect && d.Answer.AgedItem == "" && !d.isOfSequence() {
 			s := d.sightingAt(d.Answer.Route)
 			direct[s] = append(direct[s], d)
 		}

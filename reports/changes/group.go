@@ -26,7 +26,9 @@ type trait struct {
 	newError, oldError         string
 	operation, cause, agedItem string
 	// write is an operation with another effect.
-	write     string
+	write string
+	// item is a kind of item whose sequences have changed.
+	item      string
 	isAsNacos bool
 	// inputs, routes and answers are lists.
 	inputs, routes, answers string
@@ -88,7 +90,9 @@ func groupLeaders(leaders []*Member) [][]*Member {
 		t.needsEarlierRequests = d.NeedsEarlierRequests
 		narrow.add(t, d)
 	}
-	return narrow.merged(narrow.byAccess).merged(narrow.byAgedItem).merged(byWrite).merged(byRoutes).merged(byAnswers).merged(byInputs).members
+
+	wide := narrow.merged(narrow.byAccess).merged(narrow.byAgedItem).merged(byWrite).merged(byRoutes).merged(byAnswers).merged(byInputs)
+	return wide.merged(byItem).members
 }
 
 // trait returns what a difference probably shares with all differences that have the same cause in the server. The first matching
@@ -103,6 +107,8 @@ func (d *Member) trait(replaced replacedErrors) trait {
 		return trait{widespread: a.Property, isWidespread: true}
 	case (impact == AccessRefused && a.IsOfCaller) || (impact == AccessAllowed && (a.IsOfCaller || a.IsProtected)):
 		return trait{access: fmt.Sprint(impact), operation: a.Operation}
+	case a.Part == PartDelay:
+		return trait{cause: d.Cause, operation: a.Operation}
 	case d.blamesWrite && a.isOfItems():
 		return trait{write: d.operation(), isAsNacos: a.IsAsNacos}
 	case a.isAboutData() && (a.Part == PartStatus || a.Part == PartEntries || a.Part == PartOrder || a.isOfWholeBody()):
@@ -252,6 +258,7 @@ func bestExampleFirst(a, b *Member) int {
 		lists.FalseFirst(x.IsBlocked, y.IsBlocked),
 		cmp.Compare(a.impact(), b.impact()),
 		lists.FalseFirst(x.AgedItem != "", y.AgedItem != ""),
+		lists.FalseFirst(a.isOfSequence(), b.isOfSequence()),
 		lists.FalseFirst(a.isIntermittent(), b.isIntermittent()),
 		lists.FalseFirst(x.IsTime, y.IsTime),
 		lists.FalseFirst(!a.isWriteWithOtherOutcome(), !b.isWriteWithOtherOutcome()),

@@ -100,6 +100,8 @@ func (a AnswerChange) phraseOfAnswer() phrase {
 		return phrase{verb: "lists additional entries"}
 	case otherOrder:
 		return phrase{verb: "lists its entries in another order"}
+	case staleRead:
+		return phrase{verb: "no longer shows a write"}
 	case otherWording:
 		return phrase{verb: "answers with another text"}
 	}
@@ -198,6 +200,8 @@ func (c claim) condition() string {
 		return ""
 	case a.AgedItem != "":
 		return " over time (" + a.AgedItem + ")"
+	case holdsForAll(c, func(other AnswerChange) bool { return other.Relation != "" }):
+		return c.conditionOfRelation()
 	case first.IsEffect && !first.blamesWrite:
 		return " after " + first.request()
 	case slices.ContainsFunc(c, func(d *Member) bool { return d.Answer.IsOrdinary }):

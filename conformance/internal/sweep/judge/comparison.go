@@ -1,7 +1,6 @@
 package judge
 
 import (
-	"maps"
 	"slices"
 	"strconv"
 
@@ -169,11 +168,13 @@ func differenceOf(c *testcase.Case, change baseline.Change) reports.Difference {
 	d := change.Difference()
 	d.Case = c.ID()
 	d.Route = c.Route.Title()
-	d.IsEffect = change.Answer > 0 && c.Route.IsWrite()
+	d.IsEffect = change.Answer > 0 && c.Route.IsWrite() && c.Item == "" // any write of a sequence can be the cause
 
 	d.Answer.IsOrdinary = c.Name == testcase.Ordinary
 	d.Answer.IsOfCaller = c.Class == testcase.ByCaller
-	d.Answer.Inputs = slices.Sorted(maps.Keys(c.ForAllSteps.And(c.ForRequestAndReads).And(c.ForRequest)))
+	d.Answer.Inputs = c.Inputs()
+	d.Answer.Relation = string(c.Property)
+	d.Answer.Item = c.Item
 	d.Answer.Route = routeOf(c, change.After)
 	d.Answer.IsProtected = change.Answer == 0 && !d.Answer.IsBlocked && isProtected(c)
 	d.Answer.Request = nameOf(c.Route)

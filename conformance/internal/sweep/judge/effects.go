@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/operations"
 	"github.com/nacos-tck/nacos-tck/operations/baseline"
 	"github.com/nacos-tck/nacos-tck/operations/compare"
@@ -26,7 +27,12 @@ func nameOf(r *operations.Route) string {
 }
 
 func givenRoutes(c *testcase.Case) (names []string) {
-	for _, s := range c.Given {
+	steps := c.Given
+	if c.Item != "" { // each write of a sequence makes the data for its later steps
+		steps = lists.Filter(c.Requests(), testcase.Step.IsWrite)
+	}
+
+	for _, s := range steps {
 		if s.Route != nil && !slices.Contains(names, nameOf(s.Route)) {
 			names = append(names, nameOf(s.Route))
 		}
