@@ -19,6 +19,8 @@ type ItemType struct {
 
 	// IsOnlyForGate is true if the search for leaks leaves the type out. That search does not read the further fields either.
 	IsOnlyForGate bool `yaml:"onlyForGate"`
+	// IsPart is true if the item belongs to another item, which stays after its deletion.
+	IsPart bool `yaml:"isPart"`
 	// Given is the state in which items are created, and With has variables for all steps.
 	Given string `yaml:"given"`
 	With  string `yaml:"with"`

@@ -49,9 +49,10 @@ type Area struct {
 	IsUnrecorded bool `yaml:"-"`
 	// Releases is the range of the releases that get the cases, and empty for all releases.
 	Releases string `yaml:"releases"`
-	// SleepsInWrites is true if a server spends most of the time of a write asleep, so that more writes can be under way.
+	// OwnTurns, unless 0, is how many requests of the area a server gets at once, from all scenarios together. They do not wait for the
+	// requests of other areas. A write of the AI registry sleeps for most of its time, and would hold those up.
 	// Source: nacos 3.2.2 ai/service/SimpleSyncEffectService.java
-	SleepsInWrites bool `yaml:"sleepsInWrites"`
+	OwnTurns int `yaml:"ownTurns"`
 	// Probe is a read that succeeds without data on each server that has the area. It can be empty.
 	Probe string `yaml:"probe"`
 	// LifeCycle has the states in each of which each operation on an item is sent.

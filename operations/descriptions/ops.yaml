@@ -227,6 +227,7 @@ operations:
 itemTypes:
   - name: lock
     onlyForGate: true
+    with: expiredTime=$
     key: [lockKey]
     creations: {gRPC: [lock]}
     deletions: {released: [unlock]}

@@ -58,6 +58,12 @@ func (it *item) variants() (all []*item) {
 	return all
 }
 
+// hasOwnCode reports whether a server changes and deletes the item in another way than the earlier items of its type. A stored item is the
+// same for each way of creation, but an ephemeral item belongs to its transport.
+func (it *item) hasOwnCode() bool {
+	return it.isMain || (it.variant == "" && it.create()[0].IsEphemeral())
+}
+
 func (it *item) with(more operations.Variables) *item {
 	copied := *it
 	copied.variables = it.variables.And(more)
@@ -178,7 +184,7 @@ func (it *item) reads(later ...Step) []Step {
 
 // lists returns the reads that list all items of the namespace, in some areas. It returns nothing for a namespace that other cases share.
 func (it *item) lists(areas ...*operations.Area) (all []Step) {
-	if _, isShared := it.variables["namespace"]; isShared && it.area.Name != operations.CustomArea {
+	if _, isShared := it.variables[namespaceKey]; isShared && it.area.Name != operations.CustomArea {
 		return nil
 	}
 
@@ -192,7 +198,7 @@ func (it *item) lists(areas ...*operations.Area) (all []Step) {
 // and services. The opposite is not tested, because many servers lack that registry.
 func (it *item) areasOfNamespace() []*operations.Area {
 	switch {
-	case it.area.Name == operations.CustomArea:
+	case it.area.Name == operations.CustomArea || it.kind.IsPart:
 		return []*operations.Area{it.area}
 	case it.area.IsUnrecorded:
 		return allAreas()

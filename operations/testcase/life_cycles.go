@@ -6,11 +6,17 @@ import (
 	"github.com/nacos-tck/nacos-tck/operations"
 )
 
-// PropertyCases returns the cases of all PropertiesOfItems for the types of an area.
+const namespaceKey = "namespace"
+
+// PropertyCases returns the cases of all PropertiesOfItems for the types of an area. The main way to create an item gets all of them.
+// Other ways and variants get fewer, because a gate waits for these cases.
 func (l *Line) PropertyCases(a *operations.Area) (all []*Case) {
 	for _, t := range a.ItemTypes {
 		for _, it := range l.itemsOf(a, t) {
-			all = slices.Concat(all, it.atOnceCases(), it.apartCases(), it.remainsCases(), []*Case{it.lifeCycleCase()})
+			all = append(all, it.lifeCycleCase())
+			if it.variant != namespaceKey { // the other properties need a namespace without the items of other cases
+				all = slices.Concat(all, it.atOnceCases(), it.apartCases(), it.remainsCases())
+			}
 		}
 	}
 	return all
@@ -58,7 +64,12 @@ func (it *item) lifeCycleCase() *Case {
 
 // apartCases create a twin that differs in one part of the key and in its content. Both are read while the first is changed and deleted.
 func (it *item) apartCases() (all []*Case) {
-	for _, key := range it.kind.KeyOf(it.creation[0].Route) {
+	keys := it.kind.KeyOf(it.creation[0].Route)
+	if !it.isMain && len(keys) > 0 {
+		keys = keys[len(keys)-1:] // twins that differ in the last part have the most in common
+	}
+
+	for _, key := range keys {
 		twin := it.withOtherContent().with(operations.Variables{key: it.area.Parameters[key].TwinValue()})
 
 		state := it.state(nil)
@@ -91,7 +102,7 @@ func (it *item) remainsCases() (all []*Case) {
 		all = append(all, it.remainsCase(nil, deletion.steps, deletion.name))
 	}
 
-	if len(deletions) > 0 {
+	if len(deletions) > 0 && it.hasOwnCode() {
 		for _, change := range it.ways(it.kind.Changes) {
 			all = append(all, it.remainsCase(change.steps, deletions[0].steps, change.name, deletions[0].name))
 		}
@@ -128,12 +139,13 @@ func (it *item) atOnceCases() (all []*Case) {
 		return c
 	}
 
-	add(it.create(), "created")
 	addRead(it.create(), "created after a read")
-
-	// A stored item is the same for each way of creation. An ephemeral one belongs to its transport.
-	if !it.isMain && !it.create()[0].IsEphemeral() {
+	if !it.hasOwnCode() {
 		return all
+	}
+
+	if !it.kind.IsPart {
+		add(it.create(), "created")
 	}
 
 	if update := it.update(); update != nil {
@@ -142,7 +154,7 @@ func (it *item) atOnceCases() (all []*Case) {
 
 	if deletion := it.deletion(); deletion != nil {
 		addRead(slices.Concat(it.create(), deletion), "deleted")
-		if len(it.creation) == 1 {
+		if len(it.creation) == 1 && !it.kind.IsPart {
 			addRead(slices.Concat(it.create(), deletion), "deleted and created again").Rival = it.create()[0]
 		}
 	}

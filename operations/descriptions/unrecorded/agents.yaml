@@ -3,7 +3,7 @@ area: ai
 releases: 3.2.0..
 probe: list-agents
 inDatabase: true
-sleepsInWrites: true
+ownTurns: 2
 
 parameters:
   namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}", variants: [public]}
@@ -113,6 +113,7 @@ itemTypes:
     changes: {with a second version: [update-agent written=2.0.0 setAsLatest=true], with an endpoint: [register-agent-endpoint]}
     deletions: {deleted: [delete-agent]}
   - name: agent version
+    isPart: true
     given: begun
     with: version={written}
     key: [written]

@@ -3,7 +3,7 @@ area: ai
 releases: 3.2.0..
 probe: list-agentspecs
 inDatabase: true
-sleepsInWrites: true
+ownTurns: 2
 
 parameters:
   namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}", variants: [public]}
@@ -189,6 +189,7 @@ itemTypes:
     changes: {published: [force-publish-agentspec, label-agentspec], tagged: [tag-agentspec, set-agentspec-scope]}
     deletions: {deleted: [delete-agentspec]}
   - name: agent specification version
+    isPart: true
     with: askedVersion={version}
     key: [version]
     other: word=other

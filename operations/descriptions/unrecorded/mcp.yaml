@@ -3,7 +3,9 @@ area: ai
 releases: 3.2.0..
 probe: list-mcp-servers
 inDatabase: true
-sleepsInWrites: true
+# Each request searches the configurations. Nacos queues four searches, and refuses further ones with 503.
+# Source: nacos 3.2.2 config/server/service/ConfigDetailService.java
+ownTurns: 3
 
 parameters:
   namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}", variants: [public]}
@@ -107,6 +109,7 @@ itemTypes:
     changes: {with a second version: [update-mcp-server written=2.0.0 port=14], with an endpoint: [register-mcp-endpoint]}
     deletions: {deleted: [delete-mcp-server]}
   - name: MCP server version
+    isPart: true
     given: begun
     with: version={written} endpointSpecification=$
     key: [written]

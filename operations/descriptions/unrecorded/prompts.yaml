@@ -3,7 +3,7 @@ area: ai
 releases: 3.2.0..
 probe: list-prompts
 inDatabase: true
-sleepsInWrites: true
+ownTurns: 2
 
 parameters:
   namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}", variants: [public]}
@@ -196,6 +196,7 @@ itemTypes:
     changes: {published: [force-publish-prompt, label-prompt], tagged: [tag-prompt, describe-prompt]}
     deletions: {deleted: [delete-prompt]}
   - name: prompt version
+    isPart: true
     with: version=$ askedVersion={version}
     key: [version]
     other: word=other

@@ -3,7 +3,7 @@ area: ai
 releases: 3.2.0..
 probe: list-skills
 inDatabase: true
-sleepsInWrites: true
+ownTurns: 2
 
 parameters:
   namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-sweep_{space}", variants: [public]}
@@ -201,6 +201,7 @@ itemTypes:
     changes: {published: [force-publish-skill, label-skill], tagged: [tag-skill, set-skill-scope]}
     deletions: {deleted: [delete-skill]}
   - name: skill version
+    isPart: true
     key: [version]
     other: word=other
     reads: [get-skill-version, get-skill]

@@ -33,8 +33,6 @@ const (
 	mostKeptCases = 640
 	// mostRequests is how many of them have a request on the server, so that the timed scenarios beside them are not disturbed.
 	mostRequests = 3
-	// mostSleepingWrites is how many further requests may be there, if the server sleeps for most of their time.
-	mostSleepingWrites = 12
 )
 
 // Run sends the cases of one scenario to a server.
@@ -58,8 +56,6 @@ type Run struct {
 	expectCases func(int)
 	// turns limits the requests on the server, places the cases under way, and alone the cases that must not run side by side.
 	turns, places, alone chan struct{}
-	// sleepingTurns limits the writes of the areas with SleepsInWrites, in place of turns.
-	sleepingTurns chan struct{}
 
 	clientsMu sync.Mutex
 	clients   map[clientKey]*wire.HTTPClient
@@ -87,7 +83,7 @@ func NewRun(target *fixtures.Target, d *testcase.Deployment, oracle *judge.Oracl
 		Line: d.Line, Deployment: d, Oracle: oracle, Answers: answers, Target: target,
 		space: newID(), secret: strings.ToLower(rand.Text()),
 		turns: make(chan struct{}, mostRequests), places: make(chan struct{}, places), alone: make(chan struct{}, 1),
-		sleepingTurns: make(chan struct{}, mostSleepingWrites), clients: map[clientKey]*wire.HTTPClient{},
+		clients: map[clientKey]*wire.HTTPClient{},
 	}
 }
 
@@ -110,13 +106,11 @@ func (r *Run) TakeTurn() (end func()) {
 }
 
 // takeTurnFor waits until the server may get a request of a route.
-func (r *Run) takeTurnFor(route *operations.Route) (end func()) {
-	if !route.Area.SleepsInWrites || !route.IsWrite() {
+func (r *Run) takeTurnFor(ctx context.Context, route *operations.Route) (end func()) {
+	if route.Area.OwnTurns == 0 {
 		return r.TakeTurn()
 	}
-
-	r.sleepingTurns <- struct{}{}
-	return func() { <-r.sleepingTurns }
+	return client.AwaitTurn(ctx, route.Area, route.Area.OwnTurns)
 }
 
 func (r *Run) httpClient(isConsole bool, credentials wire.Credentials) *wire.HTTPClient {
@@ -312,7 +306,7 @@ func (a *Attempt) attemptAll(ctx context.Context, cases []*testcase.Case, record
 
 		// A new case queues behind the requests of the others. So a slow server gets fewer at once, and their instances do not expire.
 		a.run.places <- struct{}{}
-		endTurn := a.run.takeTurnFor(c.Route)
+		endTurn := a.run.takeTurnFor(ctx, c.Route)
 		endTurn()
 
 		attempts.Go(func() {

@@ -50,7 +50,7 @@ func (a *Attempt) Send(ctx context.Context, r *operations.Route, with operations
 // sendBroken is send with further variables that make the request malformed.
 func (a *Attempt) sendBroken(ctx context.Context, r *operations.Route, with, broken operations.Variables) Response {
 	send := a.Prepare(ctx, r, with, broken)
-	defer a.run.takeTurnFor(r)()
+	defer a.run.takeTurnFor(ctx, r)()
 
 	// The time alone decides about a repetition, so a quick answer that lacks data still counts.
 	const mostTries = 4

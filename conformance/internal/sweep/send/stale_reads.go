@@ -61,7 +61,7 @@ func (a *Attempt) makeTries(ctx context.Context, c *testcase.Case, count int) []
 		t.origin = a.origin
 		t.sent = slices.Clone(a.sent)
 
-		endTurn := a.run.takeTurnFor(c.Route) // as a new case does, a try queues behind the requests of the others
+		endTurn := a.run.takeTurnFor(ctx, c.Route) // as a new case does, a try queues behind the requests of the others
 		endTurn()
 
 		running.Go(func() {
@@ -121,7 +121,7 @@ func (t *try) sendWithoutPause(ctx context.Context, c *testcase.Case, steps ...t
 	}
 
 	var responses []Response
-	endTurn := t.run.takeTurnFor(c.Route)
+	endTurn := t.run.takeTurnFor(ctx, c.Route)
 	for _, send := range requests {
 		responses = append(responses, send())
 	}
