@@ -78,18 +78,27 @@ func noteOrders(races, ordered []*Attempt) {
 }
 
 // attemptEach returns an attempt for each case, or nil if ctx has ended. Each attempt waits for seconds, and its whole round waits
-// for the last attempt. So a server that ends with the run gets them side by side. Other servers keep their limit of cases under way.
+// for the last attempt, so they run side by side. A server that outlasts the run keeps its limit of cases under way: there an attempt
+// needs a free place, or else takes the place of its race.
 func (a *Attempt) attemptEach(ctx context.Context, cases ...*testcase.Case) []*Attempt {
 	attempts := make([]*Attempt, len(cases))
 
 	var running sync.WaitGroup
 	for i, c := range cases {
-		running.Go(func() {
-			a.attemptOnce(ctx, c, func(_ *testcase.Case, own *Attempt) { attempts[i] = own })
-		})
+		attempt := func() { a.attemptOnce(ctx, c, func(_ *testcase.Case, own *Attempt) { attempts[i] = own }) }
+		if a.run.Deployment.IsStarted {
+			running.Go(attempt)
+			continue
+		}
 
-		if !a.run.Deployment.IsStarted {
-			running.Wait()
+		select {
+		case a.run.places <- struct{}{}:
+			running.Go(func() {
+				defer func() { <-a.run.places }()
+				attempt()
+			})
+		default:
+			attempt()
 		}
 	}
 	running.Wait()
