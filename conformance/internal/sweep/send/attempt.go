@@ -189,7 +189,7 @@ func (a *Attempt) Create(ctx context.Context, steps []testcase.Step) {
 			a.block(s, answer, result)
 			return
 		}
-		needsPause = true
+		needsPause = needsPause || s.Route.IsWrite() || a.visibility != atOnce // the pauses of cases that run alone add up
 	}
 
 	a.Observed.Avoided = cmp.Or(a.avoided, a.Observed.Avoided)
