@@ -26,6 +26,7 @@ type Oracle struct {
 	// checksums has the results of StepsOf.
 	checksums  sync.Map
 	widespread widespread
+	waits      waits
 }
 
 // Round has the ids of some cases by their check, and the number of attempts at each.

@@ -122,15 +122,17 @@ func (a *Attempt) write(ctx context.Context, c *testcase.Case) {
 		return
 	}
 
-	a.Wait(ctx, testcase.Pause)
+	// The baseline says which effect to wait for, so a case that runs alone can save the pause.
+	if a.visibility != atOnce || !a.run.Oracle.IsCompared(c) {
+		a.Wait(ctx, testcase.Pause)
+	}
 	a.readEffect(ctx, c)
 	if a.hasOutlivedData() {
 		a.discard(expiredData)
 	}
 
-	a.awaitLateEffect(ctx, c)
-	if a.seemsLost(c) && !a.hasOutlivedData() {
-		a.effect = lost
+	if a.needsLateEffect(c) {
+		a.awaitLateEffect(ctx, c)
 	}
 	if judge.HasEffect(c, a.Observed, c.Written) {
 		a.refused = nil // the clean-up must undo it all the same
@@ -156,12 +158,15 @@ func (a *Attempt) seemsLost(c *testcase.Case) bool {
 	return a.Observed.Answer.Outcome == compare.Accepted && c.Class != testcase.ByCaller && a.Observed.IsUnchanged() && a.effectDiffers(c)
 }
 
-// awaitLateEffect reads again while the effect differs. A first attempt does so only to tell a late write from a lost one.
+// needsLateEffect reports whether the attempt waits for another effect. A first attempt does so only to tell a late write from a lost one.
+func (a *Attempt) needsLateEffect(c *testcase.Case) bool {
+	isInDoubt := a.seemsLost(c) || (a.pace == LongWaits && a.effectDiffers(c))
+	return isInDoubt && a.run.Oracle.IsWorthWaiting(c)
+}
+
+// awaitLateEffect reads again while the effect differs. Only an attempt that has waited can call its write lost.
 func (a *Attempt) awaitLateEffect(ctx context.Context, c *testcase.Case) {
 	if a.pace != LongWaits {
-		if !a.seemsLost(c) {
-			return
-		}
 		a.catchUp(ctx)
 	}
 
@@ -180,6 +185,11 @@ func (a *Attempt) awaitLateEffect(ctx context.Context, c *testcase.Case) {
 			a.Observed = observed
 			a.Whole = whole
 		}
+	}
+
+	a.run.Oracle.NoteWait(c, !a.effectDiffers(c))
+	if a.seemsLost(c) && !a.hasOutlivedData() {
+		a.effect = lost
 	}
 }
 
