@@ -52,6 +52,23 @@ func (f *File) NoteOrders(attempts []Attempt) {
 	}
 }
 
+// UnsampledLists returns a name for each list of an answer that has several entries, and of which it is not known whether it has an order.
+func (f *File) UnsampledLists(a Answer) (names []string) {
+	_, orders := f.facts(a, false)
+	for list, entries := range orders {
+		if len(entries) > 1 && !f.isUnordered(a, list) && !f.isSampled(a, list) {
+			names = append(names, a.Route+" "+general(list))
+		}
+	}
+	return names
+}
+
+func (f *File) isSampled(a Answer, list string) bool {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.Sampled.has(a, list)
+}
+
 func (f *File) noteSampled(answers []Answer) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

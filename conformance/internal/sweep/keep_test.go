@@ -302,3 +302,40 @@ func TestAnAttemptThatOutlastsItsLockIsDiscarded(t *testing.T) {
 		})
 	}
 }
+
+func TestListThatOnlyAParameterBringsIsSampledForItsOrder(t *testing.T) {
+	const check = "naming.sweep.summarize-services.v1"
+
+	// Only the third answer shows that the list has no fixed order.
+	reversedFrom := func(first int32) server {
+		var count atomic.Int32
+		return func(r operations.Request, next send.Transport) send.Response {
+			answer := next(r)
+			if r.FieldsIn("")["withInstances"] != "true" {
+				return answer
+			}
+
+			answer.Body = `{"further":["a","b"]}`
+			if count.Add(1) >= first {
+				answer.Body = `{"further":["b","a"]}`
+			}
+			return answer
+		}
+	}
+
+	for name, row := range map[string]struct {
+		old        server
+		hasSuspect bool
+	}{
+		"a list without an order": {reversedFrom(3), false},
+		"a list with an order":    {reversedFrom(math.MaxInt32), true},
+	} {
+		old, _ := keep(t, nil, row.old, check)
+		_, differences := keep(t, old, reversedFrom(1), check)
+		_, ofFirstOrder := keep(t, old, reversedFrom(math.MaxInt32), check)
+
+		if len(differences) > 0 != row.hasSuspect || len(ofFirstOrder) > 0 {
+			t.Errorf("%s: expected a suspect to be %t, found %d and %d", name, row.hasSuspect, len(differences), len(ofFirstOrder))
+		}
+	}
+}

@@ -95,6 +95,7 @@ func (col *Collector) sendOthers(ctx context.Context, cases []*testcase.Case) {
 	differing = slices.DeleteFunc(differing, col.run.Oracle.IsCompared)
 	col.run.repeatDiffering(ctx, differing, col.keepAnd(col.record))
 	col.noteOrders(cases)
+	col.sampleOtherLists(ctx, cases)
 
 	cases = slices.DeleteFunc(slices.Clone(cases), func(c *testcase.Case) bool { return !c.HasWholeAnswers() })
 	col.repeatUntilDecided(ctx, cases)
@@ -183,9 +184,7 @@ func (col *Collector) furtherRounds(cases []*testcase.Case) [][]*testcase.Case {
 			second = append(second, c)
 		}
 
-		r := c.Route
-		showsItems := c.Name == testcase.Ordinary && c.Expects != testcase.SameWording && !r.IsWrite() && r.Given != "" && r.Access != testcase.Anybody
-		if showsItems && (col.run.Deployment.MayLeaveData || !r.Area.InDatabase) {
+		if c.Name == testcase.Ordinary && col.maySample(c) {
 			samples = append(samples, c)
 		}
 	}
