@@ -29,8 +29,8 @@ func newPack() *cobra.Command {
 	return &cobra.Command{
 		Use:   "pack DIRECTORY -- COMMAND...",
 		Short: "Run a command, and print the files that it has written",
-		Long: `Run a command of nacos-tck, and then print the files in a directory as lines of text. This is for a Job of your own: the image
-has no tar, which kubectl cp needs. "nacos-tck kube unpack" gets the files out of the log. The exit code is that of the command.
+		Long: `Run a command of nacos-tck, and then print the files in a directory as lines of text. This is for a Job of your own: kubectl cp
+cannot read a pod that has ended. "nacos-tck kube unpack" gets the files out of the log. The exit code is that of the command.
 
 Others can read a log, so files that only their owner can read, such as snapshots, are left out.`,
 		Example: "  nacos-tck kube pack results -- conformance --target nacos-0.nacos-hs --out results",
