@@ -74,6 +74,16 @@ var realChanges = map[string]struct{ ids, entries []string }{
 		[]string{"force-publish-skill.v3 in the state offline"},
 		[]string{"Other changes: POST /v3/admin/ai/skills/force-publish answers 200 instead of 400 in the state offline"},
 	},
+	// The property is null over HTTP, and absent over gRPC.
+	"nacos-3788cabfc9": {
+		[]string{"get-mcp-server.v3 in its ordinary form", "get-mcp-server.console in its ordinary form", "get-mcp-server.grpc in its ordinary form"},
+		[]string{"Lost or wrong data: GET /v3/admin/ai/mcp returns another value of transportProtocol; also GET /v3/console/ai/mcp"},
+	},
+	// This build also lacks the fix above, which the reads after the second case show. That gives the entry its heading.
+	"nacos-5c30813444": {
+		[]string{"get-mcp-server.grpc without mcpName", "register-mcp-endpoint.grpc without address", "create-mcp-server.grpc without serverSpecification"},
+		[]string{"Lost or wrong data: QueryMcpServerRequest answers ErrorResponse instead of QueryMcpServerResponse without mcpName"},
+	},
 	// This row is from 3.3.0-SNAPSHOT. The second case also has another status of the version, another time and another order.
 	"nacos-fe2552510": {
 		[]string{"submit-skill.v3 in the state online", "submit-skill.v3 in the state revised"},
