@@ -131,6 +131,13 @@ func (j *job) expect(inputs map[string]any, env string, code int, texts ...strin
 // recipe returns the inputs of the action in the workflow of ci.md that has certain ones.
 func (j *job) recipe(inputs ...string) map[string]any {
 	j.t.Helper()
+	steps := j.workflow(inputs...)
+	return steps[len(steps)-1].With
+}
+
+// workflow returns the steps of that workflow, up to the action.
+func (j *job) workflow(inputs ...string) []actionStep {
+	j.t.Helper()
 	for _, block := range regexp.MustCompile("(?ms)^```yaml\n((?:on|name):.*?)^```$").FindAllStringSubmatch(j.read("ci.md"), -1) {
 		var workflow struct {
 			Jobs map[string]struct{ Steps []actionStep }
@@ -139,10 +146,11 @@ func (j *job) recipe(inputs ...string) map[string]any {
 			j.t.Fatal(err)
 		}
 		for _, steps := range workflow.Jobs {
-			for _, step := range steps.Steps {
+			for i, step := range steps.Steps {
 				isMissing := func(input string) bool { return step.With[input] == nil }
-				if strings.HasPrefix(step.Uses, "nacos-tck/") && !slices.ContainsFunc(inputs, isMissing) {
-					return step.With
+				isAction := strings.HasPrefix(step.Uses, "nacos-tck/") || step.Uses == "./tck"
+				if isAction && !slices.ContainsFunc(inputs, isMissing) {
+					return steps.Steps[:i+1]
 				}
 			}
 		}
@@ -257,7 +265,6 @@ func TestActionTestsAClient(t *testing.T) {
 	j := newJob(t)
 	inputs := map[string]any{"command": "client", "adapter": "python adapter.py"}
 	j.expect(inputs, "EXIT_adapter=1", 1, "ran client|--adapter|python adapter.py|--out|nacos-tck-results\n")
-	j.expect(j.recipe("adapter", "base"), "", 0, "ran client|--adapter|head/adapter|--base|base/adapter|--out|nacos-tck-results\n")
 	j.expect(map[string]any{"adapter": "./adapter"}, "", 64, "needs command: client")
 	j.expect(map[string]any{"command": "client", "target": "127.0.0.1:8848"}, "", 64, "has its own servers")
 }

@@ -1,5 +1,8 @@
 // Package golang is the adapter of nacos-sdk-go, the official Go client. nacos-tck has it built in. docs/adapters.md describes the
 // protocol that it speaks.
+//
+// clients/adapters/install copies this package and protocol.go of package adapter into a module that requires only the SDK. So the
+// package must use nothing else.
 package golang
 
 import (
@@ -52,13 +55,28 @@ func hello() adapter.Hello {
 	return adapter.Hello{Protocol: adapter.Version, SDK: "nacos-sdk-go", Version: sdkVersion(), Capabilities: capabilities}
 }
 
+// revision names the commit of a checkout of the SDK. clients/adapters/install sets it through the linker.
+var revision string
+
+// sdkVersion does not give a checkout the version that it replaces, because all checkouts would then have the same name.
 func sdkVersion() string {
-	if build, ok := debug.ReadBuildInfo(); ok {
-		for _, module := range build.Deps {
-			if module.Path == "github.com/nacos-group/nacos-sdk-go/v2" {
-				return strings.TrimPrefix(module.Version, "v")
-			}
+	if revision != "" {
+		return revision
+	}
+
+	build, ok := debug.ReadBuildInfo()
+	if !ok {
+		return "unknown"
+	}
+
+	for _, module := range build.Deps {
+		if module.Path != "github.com/nacos-group/nacos-sdk-go/v2" {
+			continue
 		}
+		if module.Replace != nil {
+			return module.Replace.Path
+		}
+		return strings.TrimPrefix(module.Version, "v")
 	}
 	return "unknown"
 }
