@@ -105,9 +105,9 @@ func callbackFor(t *trace.Trace, listener, step string) trace.Result {
 		return deadline.Missed(fmt.Sprintf("the listener %q had %s in place of %s", listener, shown(last.Message), mark.Value)).With(mark, last)
 	}
 	if mark.Value == noData {
-		return deadline.Missed(fmt.Sprintf("the listener %q had not been told that nothing is left", listener)).With(mark)
+		return deadline.Missed(fmt.Sprintf("the listener %q had not been told that nothing is left", listener)).With(mark, t.Listening(listener))
 	}
-	return deadline.Missed(fmt.Sprintf("the listener %q had not been called with %s", listener, mark.Value)).With(mark)
+	return deadline.Missed(fmt.Sprintf("the listener %q had not been called with %s", listener, mark.Value)).With(mark, t.Listening(listener))
 }
 
 // isNotTold returns a check that a listener is not called from a mark on. What names the mark, in words that follow "after".

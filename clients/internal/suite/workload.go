@@ -267,7 +267,7 @@ func listenerHears(t *trace.Trace, listener string, change *trace.Mark) trace.Re
 		return c.Content == change.Value || slices.ContainsFunc(c.Instances, isAdded)
 	})
 	if callback == nil {
-		return deadline.Missed("the listener of the "+listener+" did not have the change").With(change, trace.Last(heard))
+		return deadline.Missed("the listener of the "+listener+" did not have the change").With(change, t.Listening(listener), trace.Last(heard))
 	}
 	return deadline.Met(callback.At, "the listener of the "+listener+" got the change").With(change, callback)
 }

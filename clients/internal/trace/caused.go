@@ -19,7 +19,8 @@ func (t *Trace) Caused(c *Call) []*Event {
 }
 
 // Explain adds the requests that the calls in the evidence of a result have caused, because a library can hide what the server has
-// answered. A call that has succeeded gets them only if the evidence has no traffic yet.
+// answered. A call that has succeeded gets them only if the evidence has no traffic yet. A result about a listener
+// also gets its subscription and its pushes.
 func (t *Trace) Explain(r Result) Result {
 	hasTraffic := slices.ContainsFunc(r.parts, func(part Evidence) bool {
 		_, isEvent := part.(*Event)
@@ -34,7 +35,7 @@ func (t *Trace) Explain(r Result) Result {
 			r = r.With(request)
 		}
 	}
-	return r
+	return t.withSubscription(r)
 }
 
 // Calls returns the calls in the evidence.
