@@ -122,6 +122,9 @@ func (c *console) entry(e entry) {
 		}
 		c.line("%s%s", start, e.Proof(width-len([]rune(start))))
 	}
+	if e.Number <= mostExplained && len(e.Differences) == 0 {
+		c.stacks(e.Checks[0])
+	}
 
 	flags := cmp.Or(e.selection(c.run), "no --select")
 	if e.Fails() && c.run.acceptsByID() {

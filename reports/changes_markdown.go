@@ -87,6 +87,9 @@ func (e entry) markdown(run *Run) string {
 	} else {
 		fmt.Fprintf(&b, "%s\n\n", plaintext.Code(e.Proof(longestCommand)))
 	}
+	if len(e.Differences) == 0 {
+		b.WriteString(stacksMarkdown(e.Checks[0]))
+	}
 
 	item := func(label, text string) {
 		if text != "" {

@@ -29,6 +29,8 @@ type Deviation struct {
 	Consequence *Consequence `json:"consequence,omitempty"`
 	// FormerKind is the kind that releases up to 0.7.0 have found, if it differs. Their excuses name that kind.
 	FormerKind DeviationKind `json:"formerKind,omitempty"`
+	// Stacks are the lines of the race detector's report, for the kind data-race.
+	Stacks string `json:"stacks,omitempty"`
 }
 
 // Consequence describes the step at which the assertion of a check has failed. Its fields are as in Deviation.
@@ -59,6 +61,9 @@ const (
 	WrongContent   DeviationKind = "wrong-content"   // a read shows another state or other data
 	WrongTime      DeviationKind = "wrong-time"      // a change came too early or too late
 )
+
+// DataRace is the kind for a client library that the race detector of Go has ended.
+const DataRace DeviationKind = "data-race"
 
 // IsCause reports whether the kind explains a failure, and does not only describe it.
 func (k DeviationKind) IsCause() bool {

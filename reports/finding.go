@@ -73,6 +73,7 @@ func (c *console) explain(p Problem) {
 	if check.Expectation.Reason != "" {
 		c.field("known", expectationReason(check))
 	}
+	c.stacks(check)
 	label := "exchanges"
 	for _, line := range evidence(check, width-indent) {
 		c.line("  %-*s%s", indent-2, label, line)

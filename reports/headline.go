@@ -26,7 +26,7 @@ func (c CheckResult) Headline() string {
 	switch {
 	case c.Code == CaseDiffers && d.Step != "" && !d.Kind.IsCause():
 		return d.Step
-	case c.isOfClient() && c.Deviation != nil:
+	case c.isOfClient() && c.Deviation != nil, d.Kind == DataRace:
 		return d.sentence()
 	case d.Kind == Refused && d.Blocks:
 		return d.sentence() + inCheck

@@ -36,7 +36,9 @@ func (d Deviation) cause() cause {
 // Fewer requirements keep their own, more exact headlines.
 func (c CheckResult) leastSharing() int {
 	switch k := c.Deviation.Kind; {
-	case k.IsCause(), c.isOfClient(): // one requirement has all clients, so its headline says little
+	case k.IsCause(), k == DataRace:
+		return 1
+	case c.isOfClient(): // one requirement has all clients, so its headline says little
 		return 1
 	case k == WrongError: // says little about any of the requirements
 		return 2

@@ -111,7 +111,7 @@ func (p Problem) items() []string {
 		for _, route := range p.routes() {
 			items = append(items, fmt.Sprintf("%s (%s)", route, Number(counts[route], "check")))
 		}
-	case len(p.requirements()) > 1:
+	case len(p.requirements()) > 1 && first.Deviation.Kind != DataRace: // each check of a race has the same title
 		for _, c := range p.requirements() {
 			items = append(items, c.title())
 		}
