@@ -166,6 +166,12 @@ func (c *Conn) read() {
 	}
 	status := c.stop()
 	logging.Wait()
+
+	// A program can go on after a race, and then end for another reason.
+	if race := c.log.race(); race != nil && status == statusOfRace {
+		c.end(race)
+		return
+	}
 	c.end(fmt.Errorf("%w (%s); its output: %s", ErrEnded, status, &c.log))
 }
 

@@ -71,11 +71,16 @@ var panicLine = regexp.MustCompile(`(?m)^(panic: |fatal error: |thread '.*' pani
 
 // String returns the part that explains a crash best, as one line.
 func (t *Tail) String() string {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	text := t.secrets.Hide(string(t.text))
+	text := t.visible()
 	if cause := panicLine.FindString(text); cause != "" {
 		return shell.LastLines(cause)
 	}
 	return shell.LastLines(text)
+}
+
+// visible returns the text without the secrets.
+func (t *Tail) visible() string {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.secrets.Hide(string(t.text))
 }

@@ -43,6 +43,8 @@ const (
 	SetUpFailed = "set-up failed"
 	// AdapterFailed says that an adapter has crashed, hung or broken the protocol.
 	AdapterFailed = "adapter failed"
+	// DataRace comes with AdapterFailed if the race detector of Go has ended the adapter. Its value is adapter.RaceError.Stacks.
+	DataRace = "data race"
 	// AdapterLate says that an adapter was short of processor time.
 	AdapterLate = "adapter late"
 	// Unsupported says that the adapter lacks something that the scenario needs, which its first calls had not shown.
@@ -372,7 +374,12 @@ func (e *Env) Try(feature string, calls func()) {
 // fail ends the scenario because of its adapter. Any goroutine may call it.
 func (e *Env) fail(err error) {
 	feature := e.optional.Load()
+	race, isRace := errors.AsType[*adapter.RaceError](err)
+
 	switch {
+	case isRace: // also in an optional feature: a race does not show that the library lacks it
+		e.mark(DataRace, race.Stacks)
+		e.end(AdapterFailed, err.Error())
 	case strings.Contains(err.Error(), "(signal: killed)"), strings.Contains(err.Error(), "(exit status 137)"):
 		e.mark(slowSetUp, "") // the system kills processes when it is out of memory
 		e.end(SetUpFailed, err.Error())

@@ -6,6 +6,7 @@ import (
 
 	"github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
@@ -28,18 +29,14 @@ func decide(verify Verify) func(gomega.Gomega, engine.History) {
 		if !result.Passed() {
 			h.AddEvidence(t.Explain(result).Evidence...)
 		}
-		h.DecideAs(reports.Result{Verdict: result.Verdict, Code: result.Code, Reason: result.Reason, Took: result.Took})
+		h.DecideAs(reports.Result{Verdict: result.Verdict, Code: result.Code, Reason: result.Reason, Took: result.Took, Deviation: result.Deviation})
 	}
 }
 
 // judge gives a check only a trace whose adapter and set-up have worked.
 func judge(t *trace.Trace, verify Verify) trace.Result {
 	if failed := t.Mark(harness.AdapterFailed); failed != nil {
-		injected := trace.Last(trace.Filter(t.Wire, func(e *trace.Event) bool { return e.Injected }))
-		if t.Mark(harness.SetUpDone) == nil && t.Mark(harness.Disturbed) == nil && injected == nil { // the requirement has no part in it
-			return trace.Result{Verdict: reports.Untestable, Code: reports.ClientCrashed, Reason: failed.Value}.With(trace.Last(t.Calls))
-		}
-		return trace.Fail(reports.ClientCrashed, "%s", failed.Value).With(trace.Last(t.Faults), injected, trace.Last(t.Wire), failed)
+		return withRace(t, crashed(t, failed))
 	}
 	if lacking := t.Mark(harness.Unsupported); lacking != nil {
 		return trace.Unsupported("%s", lacking.Value)
@@ -57,6 +54,26 @@ func judge(t *trace.Trace, verify Verify) trace.Result {
 		result.Reason += "; this proves nothing, because " + late.Value
 	}
 	return result
+}
+
+func crashed(t *trace.Trace, failed *trace.Mark) trace.Result {
+	injected := trace.Last(trace.Filter(t.Wire, func(e *trace.Event) bool { return e.Injected }))
+	if t.Mark(harness.SetUpDone) == nil && t.Mark(harness.Disturbed) == nil && injected == nil { // the requirement has no part in it
+		return trace.Result{Verdict: reports.Untestable, Code: reports.ClientCrashed, Reason: failed.Value}.With(trace.Last(t.Calls))
+	}
+	return trace.Fail(reports.ClientCrashed, "%s", failed.Value).With(trace.Last(t.Faults), injected, trace.Last(t.Wire), failed)
+}
+
+// withRace names the data race behind a crash, so that all scenarios that it has ended are one finding.
+func withRace(t *trace.Trace, crash trace.Result) trace.Result {
+	mark := t.Mark(harness.DataRace)
+	if mark == nil {
+		return crash
+	}
+
+	race := adapter.RaceError{Stacks: mark.Value}
+	crash.Deviation = &reports.Deviation{Kind: reports.DataRace, Step: mark.Name, Text: race.Title(), Stacks: race.Stacks}
+	return crash.With(mark)
 }
 
 // worst returns the first failure, or else the first result that is undecided, or else the last pass, or else the last result.

@@ -33,6 +33,8 @@ type Result struct {
 	Evidence     []reports.Event
 	// Took is the time that a pass has measured, or nil.
 	Took *time.Duration
+	// Deviation is set for a cause that all checks with it share.
+	Deviation *reports.Deviation
 	// parts is the evidence as the trace has it.
 	parts []Evidence
 }
