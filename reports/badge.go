@@ -9,10 +9,10 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
-// WriteBadge writes an image for a README: the release line, and how many checks passed.
+// WriteBadge writes an image for a README: the release line, the outcome, and how many clients work.
 func WriteBadge(w io.Writer, run *Run) error {
 	label := "Nacos " + plaintext.Cut(plaintext.Line(run.Line), 20)
-	text := fmt.Sprintf("%d of %d", run.Summary.Verdicts[Pass], run.Summary.Ran())
+	text := badgeText(run)
 	color := "#cf222e"
 	switch run.Exit {
 	case ExitExpected:
@@ -36,4 +36,28 @@ func WriteBadge(w io.Writer, run *Run) error {
 </svg>
 `, left+right, html.EscapeString(label), text, color, left-3, margin, left-2*margin, left+margin, right-2*margin)
 	return err
+}
+
+// badgeText counts checks only if the run has decided no client. One fault can block hundreds of checks, so their number says little.
+func badgeText(run *Run) string {
+	counts := map[TaskState]int{}
+	for _, c := range run.Clients {
+		counts[c.state()]++
+	}
+
+	decided := counts[TaskWorks] + counts[TaskBroken]
+	if decided == 0 {
+		return fmt.Sprintf("%d of %d", run.Summary.Verdicts[Pass], run.Summary.Ran())
+	}
+
+	outcome := "failed"
+	if run.Exit == ExitExpected {
+		outcome = "passed"
+	}
+
+	clients := "clients"
+	if counts[TaskNotTested] > 0 {
+		clients = "tested clients"
+	}
+	return fmt.Sprintf("%s, %d of %d %s work", outcome, counts[TaskWorks], decided, clients)
 }

@@ -13,8 +13,28 @@ type ClientResult struct {
 	// ID is java1, java2, go, python, node, rust or csharp.
 	ID   string `json:"id"`
 	Name string `json:"name"`
+	// MissingTransport is set if the release line of the server lacks the transport of the client, and so does the server.
+	// All tasks are broken then, although no check fails.
+	MissingTransport Transport `json:"missingTransport,omitempty"`
 	// Tasks has all tasks, in the same order for each client.
 	Tasks []TaskResult `json:"tasks"`
+}
+
+// Transport is http.v1 or grpc.
+type Transport string
+
+// The transports of the official clients have the names of their features.
+const (
+	TransportV1   Transport = "http.v1"
+	TransportGRPC Transport = "grpc"
+)
+
+// lack says that the server does not have the transport.
+func (t Transport) lack() string {
+	if t == TransportGRPC {
+		return "the server lacks gRPC"
+	}
+	return "the server lacks the HTTP API v1"
 }
 
 // TaskResult says whether a client can do one thing.
@@ -35,27 +55,29 @@ type TaskState string
 
 const (
 	TaskWorks     TaskState = "works"
-	TaskBroken    TaskState = "broken" // also if the failure is known, or the server is declared to lack the transport
+	TaskBroken    TaskState = "broken" // also if the failure is known, or the server lacks the transport
 	TaskNotTested TaskState = "not-tested"
 )
 
-// officialClients is the requirement with the checks of clients. Their variants are a client and a task, as in go-stay-alive.
+// officialClients is the requirement with the checks of clients. Their variants are a client and a task, as in go-stay-alive. Further
+// checks of a task add a word, as in go-listen-early.
 const officialClients = "naming.compat.official-clients"
 
 type clientRow struct {
-	id, name string
+	id, name  string
+	transport Transport
 	// later is a later version of the client that has checks of its own for some tasks.
 	later string
 }
 
 var clientRows = []clientRow{
-	{id: "java1", name: "Java 1.x"},
-	{id: "java2", name: "Java 2.x and later", later: "java3"},
-	{id: "go", name: "Go"},
-	{id: "python", name: "Python"},
-	{id: "node", name: "Node"},
-	{id: "rust", name: "Rust"},
-	{id: "csharp", name: "C#"},
+	{id: "java1", name: "Java 1.x", transport: TransportV1},
+	{id: "java2", name: "Java 2.x and later", transport: TransportGRPC, later: "java3"},
+	{id: "go", name: "Go", transport: TransportGRPC},
+	{id: "python", name: "Python", transport: TransportGRPC},
+	{id: "node", name: "Node", transport: TransportV1},
+	{id: "rust", name: "Rust", transport: TransportGRPC},
+	{id: "csharp", name: "C#", transport: TransportGRPC},
 }
 
 type clientTask struct{ id, title string }
@@ -67,8 +89,10 @@ var clientTasks = []clientTask{
 	{"subscribe", "subscribe"},
 	{"read-config", "read a config"},
 	{"listen", "listen"},
-	{"log-in", "log in"},
+	{loginTask, "log in"},
 }
+
+const loginTask = "log-in"
 
 // publishTask has checks, but no column: most applications only read configurations.
 const publishTask = "publish"
@@ -81,13 +105,17 @@ func (c CheckResult) cell() taskOfClient {
 		return taskOfClient{}
 	}
 
-	client, task, _ := strings.Cut(strings.TrimPrefix(c.ID, officialClients+"."), "-")
+	client, variant, _ := strings.Cut(strings.TrimPrefix(c.ID, officialClients+"."), "-")
 	row := slices.IndexFunc(clientRows, func(r clientRow) bool { return r.id == client || r.later == client })
-	isTask := task == publishTask || slices.ContainsFunc(clientTasks, func(t clientTask) bool { return t.id == task })
-	if row < 0 || !isTask {
-		return taskOfClient{}
+	column := slices.IndexFunc(clientTasks, func(t clientTask) bool { return strings.HasPrefix(variant+"-", t.id+"-") })
+
+	switch {
+	case row >= 0 && column >= 0:
+		return taskOfClient{client: clientRows[row].id, task: clientTasks[column].id}
+	case row >= 0 && variant == publishTask:
+		return taskOfClient{client: clientRows[row].id, task: publishTask}
 	}
-	return taskOfClient{client: clientRows[row].id, task: task}
+	return taskOfClient{}
 }
 
 func (c CheckResult) isOfClient() bool { return c.cell() != taskOfClient{} }
@@ -112,14 +140,26 @@ func (r *Run) clientResults() []ClientResult {
 	}
 
 	checks := map[taskOfClient][]CheckResult{}
+	isExcluded := map[string]bool{} // by the id of a client
 	for _, c := range r.Checks {
-		if c.isOfClient() {
-			checks[c.cell()] = append(checks[c.cell()], c)
+		if !c.isOfClient() {
+			continue
+		}
+
+		checks[c.cell()] = append(checks[c.cell()], c)
+		if c.Obstacle == ObstacleRelease && !c.Unselected {
+			isExcluded[c.cell().client] = true
 		}
 	}
 
 	var results []ClientResult
 	for _, row := range clientRows {
+		// A plugin can add a transport that the line lacks. The client is then not tested, so the line alone does not decide.
+		if isExcluded[row.id] && slices.Contains(r.Target.MissingTransports, row.transport) {
+			results = append(results, row.withoutTransport())
+			continue
+		}
+
 		result := ClientResult{ID: row.id, Name: row.name}
 		for _, task := range clientTasks {
 			result.Tasks = append(result.Tasks, r.taskResult(task.id, checks[taskOfClient{row.id, task.id}]))
@@ -131,6 +171,25 @@ func (r *Run) clientResults() []ClientResult {
 		return nil
 	}
 	return results
+}
+
+func (row clientRow) withoutTransport() ClientResult {
+	result := ClientResult{ID: row.id, Name: row.name, MissingTransport: row.transport}
+	for _, task := range clientTasks {
+		result.Tasks = append(result.Tasks, TaskResult{Task: task.id, State: TaskBroken, Reason: capitalize(row.transport.lack())})
+	}
+	return result
+}
+
+// state is that of the client as a whole. It can work without a tested login, because most servers ask for none.
+func (c ClientResult) state() TaskState {
+	switch {
+	case slices.ContainsFunc(c.Tasks, func(t TaskResult) bool { return t.State == TaskBroken }):
+		return TaskBroken
+	case slices.ContainsFunc(c.Tasks, func(t TaskResult) bool { return !t.isTested() && t.Task != loginTask }):
+		return TaskNotTested
+	}
+	return TaskWorks
 }
 
 func (c ClientResult) isTested() bool { return slices.ContainsFunc(c.Tasks, TaskResult.isTested) }

@@ -32,7 +32,7 @@ func clientLog(results map[string]Result) *Log {
 
 	for _, key := range sortedKeys(results) {
 		switch {
-		case strings.HasPrefix(key, "java3-"):
+		case strings.HasPrefix(key, "java3-"), strings.HasSuffix(key, "-early"):
 			add(officialClients, key, results[key])
 		case strings.HasPrefix(key, "other"):
 			add("naming.other", key, results[key])
@@ -63,20 +63,54 @@ func plainConsole(w io.Writer, run *Run) error { return WriteConsole(w, run, Con
 
 func TestTableOfClients(t *testing.T) {
 	unselected := Result{Verdict: NotRun, Code: notSelected}
+	otherLine := Result{Verdict: Inapplicable, Obstacle: ObstacleRelease}
 	for _, c := range []struct {
 		name    string
 		results map[string]Result
 		known   string
+		missing []Transport
+		badge   string
 		// want are lines of the console, with single spaces.
 		want []string
 	}{
-		{name: "all work", want: []string{"Clients that work: Java 1.x, Java 2.x and later, Go, Python, Node, Rust, C#."}},
+		{name: "all work", badge: "passed, 7 of 7 clients work", want: []string{"Clients that work: Java 1.x, Java 2.x and later, Go, Python, Node, Rust, C#."}},
 		{
-			name: "a line without v1, and no login",
-			results: map[string]Result{
-				"java1-*": {Verdict: Inapplicable}, "node-*": {Verdict: Inapplicable}, "*-log-in": {Verdict: Inapplicable},
+			name:    "a line without v1, and no login",
+			results: map[string]Result{"java1-*": otherLine, "node-*": otherLine, "*-log-in": {Verdict: Inapplicable}},
+			missing: []Transport{TransportV1},
+			badge:   "passed, 5 of 7 clients work",
+			want: []string{
+				"PASSED", "Clients that work: Java 2.x and later, Go, Python, Rust, C#. Clients that do not work, because the server lacks the",
+				"HTTP API v1: Java 1.x, Node. Not tested: log in.",
 			},
-			want: []string{"Clients that work: Java 2.x and later, Go, Python, Rust, C#. Not tested: Java 1.x, Node, log in."},
+		},
+		{
+			name:    "a plugin serves v1 on such a line",
+			results: map[string]Result{"java1-*": otherLine, "node-*": otherLine},
+			badge:   "passed, 5 of 5 tested clients work",
+			want:    []string{"Clients that work: Java 2.x and later, Go, Python, Rust, C#. Not tested: Java 1.x, Node."},
+		},
+		{
+			name:    "a missing transport beside a failure",
+			results: map[string]Result{"java1-*": otherLine, "node-*": otherLine, "go-listen": failingWith("No event")},
+			missing: []Transport{TransportV1},
+			badge:   "failed, 4 of 7 clients work",
+			want:    []string{"Clients that do not work, because the server lacks the HTTP API v1: Java 1.x, Node."},
+		},
+		{
+			name: "only a client without its transport is selected",
+			results: map[string]Result{
+				"java1-*": otherLine, "node-*": unselected, "java2-*": unselected, "go-*": unselected, "python-*": unselected,
+				"rust-*": unselected, "csharp-*": unselected,
+			},
+			missing: []Transport{TransportV1},
+			want:    []string{"Clients that do not work, because the server lacks the HTTP API v1: Java 1.x. Not tested: Java 2.x and later, Go,"},
+		},
+		{
+			name:    "a further check breaks its cell",
+			results: map[string]Result{"java2-listen-early": failingWith("No event")},
+			badge:   "failed, 6 of 7 clients work",
+			want:    []string{"Java 2.x and later works works works works works finding 1 works"},
 		},
 		{
 			name:    "an undecided task does not work",
@@ -92,6 +126,7 @@ func TestTableOfClients(t *testing.T) {
 			name:    "a known failure still breaks the client",
 			results: map[string]Result{"go-listen": failingWith("No event")},
 			known:   officialClients + ".go-listen",
+			badge:   "passed, 6 of 7 clients work",
 			want:    []string{"PASSED", "Go works works works works works known 1 works", "Known 1: No event."},
 		},
 		{
@@ -111,7 +146,13 @@ func TestTableOfClients(t *testing.T) {
 				log.Expectations = []Expectation{{Check: c.known, Reason: "planned"}}
 			}
 
-			text := written(t, Assemble(log), plainConsole)
+			log.Header.Target.MissingTransports = c.missing
+			run := Assemble(log)
+			if badge := written(t, run, WriteBadge); !strings.Contains(badge, c.badge) {
+				t.Errorf("expected a badge with %q, found:\n%s", c.badge, badge)
+			}
+
+			text := written(t, run, plainConsole)
 
 			var lines []string
 			for line := range strings.Lines(text) {

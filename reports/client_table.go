@@ -11,12 +11,12 @@ import (
 
 // clientTable is Run.Clients as the console, the summary and the page show it.
 type clientTable struct {
-	// Sentence replaces the table if AllWork.
+	// Sentence replaces the table if AllWork, which is about the clients in Rows.
 	AllWork  bool
 	Sentence string
 
 	Columns []string
-	// Rows leaves out the clients of which nothing was tested.
+	// Rows leaves out the clients of which nothing was tested, and the clients whose transport is missing.
 	Rows []clientLine
 	// Notes name these clients, and explain the failures that have no finding.
 	Notes []string
@@ -47,6 +47,9 @@ func (r *Run) clientTable() *clientTable {
 
 	var untested, expected []string
 	for _, c := range r.Clients {
+		if c.MissingTransport != "" {
+			continue
+		}
 		if !c.isTested() {
 			untested = append(untested, c.Name)
 			continue
@@ -62,12 +65,32 @@ func (r *Run) clientTable() *clientTable {
 	for i, reason := range expected {
 		t.Notes = append(t.Notes, fmt.Sprintf("Known %d: %s.", i+1, reason))
 	}
+
+	lacking := withoutTransport(r.Clients)
+	t.Notes = append(t.Notes, lacking...)
 	if len(untested) > 0 {
 		t.Notes = append(t.Notes, notTested(untested))
 	}
 
-	t.summarize(untested)
+	t.summarize(lacking, untested)
 	return t
+}
+
+// withoutTransport returns a sentence for each missing transport.
+func withoutTransport(clients []ClientResult) (sentences []string) {
+	for _, transport := range []Transport{TransportV1, TransportGRPC} {
+		var names []string
+		for _, c := range clients {
+			if c.MissingTransport == transport {
+				names = append(names, c.Name)
+			}
+		}
+
+		if len(names) > 0 {
+			sentences = append(sentences, fmt.Sprintf("Clients that do not work, because %s: %s.", transport.lack(), strings.Join(names, ", ")))
+		}
+	}
+	return sentences
 }
 
 // task also works for a report of a release with other tasks.
@@ -101,7 +124,13 @@ func cellOf(t TaskResult, expected *[]string) clientCell {
 func notTested(names []string) string { return "Not tested: " + strings.Join(names, ", ") + "." }
 
 // summarize sets the sentence if it can say as much as the table: each column works for all rows, or was tested for none.
-func (t *clientTable) summarize(untestedClients []string) {
+func (t *clientTable) summarize(lacking, untestedClients []string) {
+	if len(t.Rows) == 0 {
+		t.AllWork = true
+		t.Sentence = strings.Join(t.Notes, " ")
+		return
+	}
+
 	var names, untestedTasks []string
 	for _, row := range t.Rows {
 		names = append(names, row.Name)
@@ -119,7 +148,8 @@ func (t *clientTable) summarize(untestedClients []string) {
 	}
 
 	t.AllWork = true
-	t.Sentence = "Clients that work: " + strings.Join(names, ", ") + "."
+	working := "Clients that work: " + strings.Join(names, ", ") + "."
+	t.Sentence = strings.Join(append([]string{working}, lacking...), " ")
 	if untested := slices.Concat(untestedClients, untestedTasks); len(untested) > 0 {
 		t.Sentence += " " + notTested(untested)
 	}

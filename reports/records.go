@@ -66,6 +66,8 @@ type Target struct {
 	IsReference bool `json:"reference,omitempty"`
 	// InCluster is true if the server was tested as a node of a cluster.
 	InCluster bool `json:"inCluster,omitempty"`
+	// MissingTransports are the transports of official clients that the line lacks, and that the server has not answered either.
+	MissingTransports []Transport `json:"missingTransports,omitempty"`
 	// Doubt says why a failure on this server proves nothing. It is empty as a rule.
 	Doubt string `json:"doubt,omitempty"`
 }
