@@ -114,7 +114,14 @@ requirements:
       node-register, node-stay-alive, node-discover, node-subscribe, node-publish, node-read-config, node-listen, node-log-in,
       rust-register, rust-stay-alive, rust-discover, rust-subscribe, rust-publish, rust-read-config, rust-listen, rust-log-in,
       csharp-register, csharp-stay-alive, csharp-discover, csharp-subscribe, csharp-publish, csharp-read-config, csharp-listen, csharp-log-in,
-      java3-publish, java3-read-config, java3-listen, java3-log-in]
+      java3-publish, java3-read-config, java3-listen, java3-log-in,
+      java1-subscribe-early, java1-listen-early,
+      java2-discover-unsubscribed, java2-subscribe-early, java2-subscribe-closed, java2-listen-early,
+      go-subscribe-early, go-subscribe-closed, go-read-config-early, go-listen-early,
+      python-subscribe-early, python-subscribe-closed, python-read-config-early, python-listen-early,
+      node-subscribe-early, node-read-config-early, node-listen-early,
+      rust-discover-unsubscribed, rust-subscribe-early, rust-subscribe-closed, rust-listen-early,
+      csharp-discover-unsubscribed, csharp-subscribe-early, csharp-subscribe-closed, csharp-listen-early]
     sources:
       - recorded from nacos-client 1.4.8, nacos-naming 2.6.0 and nacos-sdk-python 0.1.16
       - the source of nacos-sdk-go 1.1.6 and 2.3, and of nacos-client 2.5.1

@@ -12,7 +12,11 @@ const (
 	clientsOverGRPC = "java2 go python rust csharp"
 	allClients      = clientsOverHTTP + " " + clientsOverGRPC
 
-	namingTasks = "register stay-alive discover subscribe"
+	clientsWithQuery = "java2 rust csharp"
+
+	namingTasks = "register stay-alive discover subscribe subscribe-early"
+	// subscriptionsOverGRPC are the tasks that read pushes.
+	subscriptionsOverGRPC = "subscribe subscribe-early subscribe-closed"
 )
 
 // tasksOf returns the checks of each task of each client.
@@ -62,18 +66,37 @@ func clientMutants() []Mutant {
 			mayFail("official-clients.{java-v1,node-v1,python-v1,go-v1}"),
 		mutant("compat.name-without-group", "The name in a list over v1 lacks the group.",
 			rewriting(inResponse(lists, `"name":"[^"@]*@@`, `"name":"`))).
-			mustFail("wrong-body", tasksOf(clientsOverHTTP, "subscribe"), tasksOf("node", "discover")),
+			mustFail("wrong-body", tasksOf(clientsOverHTTP, "subscribe subscribe-early"), tasksOf("node", "discover")),
 		mutant("compat.pushed-name-with-group", "The name in a list over gRPC has the group.",
 			overGRPC(`"name":"tck-client`, `"name":"DEFAULT_GROUP@@tck-client`)).
-			mustFail("wrong-body", tasksOf("java2 go python csharp", "subscribe")),
+			mustFail("wrong-body", tasksOf("java2 go python csharp", subscriptionsOverGRPC)),
 		mutant("compat.pushes-name-other-service", "A push over gRPC has another service in name.",
 			rewriting(inServerRequest(pushes, `"name":"tck-client`, `"name":"tck-other`))).
-			mustFail("wrong-body", tasksOf(clientsOverGRPC, "subscribe")),
+			mustFail("wrong-body", tasksOf(clientsOverGRPC, subscriptionsOverGRPC)),
 		mutant("compat.list-time-constant", "All lists over gRPC have the same lastRefTime.", overGRPC(`"lastRefTime":\d+`, `"lastRefTime":1`)).
-			mustFail("wrong-body", tasksOf("go python", "subscribe")),
+			mustFail("wrong-body", tasksOf("go python", "subscribe subscribe-closed")),
 		mutant("compat.empty-list-null", "A push without instances has null in hosts.",
 			rewriting(inServerRequest(pushes, `"hosts":\[\]`, `"hosts":null`))).
 			mustFail("wrong-body", tasksOf("java2 csharp", "subscribe")),
+		mutant("compat.empty-subscription-refused", "A subscription to a service without instances is refused.",
+			rewriting(inResponse(subscriptions, `"resultCode":200(.*"hosts":\[\])`, `"resultCode":500${1}`))).
+			mustFail("wrong-code", tasksOf(clientsOverGRPC, "subscribe-early subscribe-closed")).
+			mayFail(tasksOf(clientsOverGRPC, "subscribe")),
+		mutant("compat.closed-provider-not-pushed", "Subscribers get no push when a provider closes its connection.",
+			func(b *behaviour.Behaviour) { b.Push.OnDisconnect = false }).
+			mustFail("missing", tasksOf(clientsOverGRPC, "subscribe-closed")),
+		mutant("compat.queries-find-nothing", "The queries of clients over gRPC look in a cluster without instances.",
+			rewriting(inRequest(`^ServiceQueryRequest.*tck-client-`, `"cluster":"",("healthyOnly":false,"udpPort":0)`, `"cluster":"other",${1}`))).
+			mustFail("missing", tasksOf(clientsWithQuery, "discover-unsubscribed")).
+			mayFail(tasksOf(clientsOverGRPC, "register stay-alive")),
+		mutant("compat.missing-config-is-server-error", "The read of a missing configuration gets the code or the status 500.",
+			rewriting(inResponse(configReads, `"errorCode":300`, `"errorCode":500`), inResponse(configReads, `^(HTTP/1.1) 404`, "${1} 500"))).
+			mustFail("wrong-body", tasksOf("go python node", "read-config-early")),
+		mutant("compat.early-listeners-ignored", "A listener without a checksum listens to another group.",
+			rewriting(
+				inRequest(configListeners, `%02%01`, "-other%02%01"),
+				inRequest(`^ConfigBatchListenRequest.*"md5": ?""`, `tck-config"`, `tck-other"`))).
+			mustFail("missing", tasksOf(allClients, "listen-early")),
 		mutant("compat.null-addition-rejected", "A publication with null in additionMap is rejected.",
 			rewriting(inRequest(`"additionMap":\{"tag":null`, `"content":"\w+"`, `"content":""`))).
 			mustFail("wrong-code", tasksOf("csharp", "publish")),
@@ -82,12 +105,12 @@ func clientMutants() []Mutant {
 			mustFail("missing", tasksOf(allClients+" java3", "publish read-config listen")),
 		mutant("compat.empty-tag-sent", "The answer to a read over gRPC has an empty text in tag.",
 			rewriting(inResponse(`^ConfigQueryRequest`, `"content":`, `"tag":"","content":`))).
-			mustFail("wrong-body", tasksOf("go python", "read-config listen")),
+			mustFail("wrong-body", tasksOf("go python", "read-config listen listen-early")),
 		mutant("compat.default-tenant-named", "Notifications name the default namespace default.",
 			rewriting(
 				inResponse(`^POST \S*/listener`, `%01`, "%02default%01"),
 				inServerRequest(notifications, `"dataId":`, `"tenant":"default","dataId":`))).
-			mustFail("wrong-body", tasksOf("java1 java2 go rust csharp", "listen")),
+			mustFail("wrong-body", tasksOf("java1 java2 go rust csharp", "listen listen-early")),
 		mutant("compat.token-life-left-out", "The answer to a login lacks tokenTtl.",
 			rewriting(inResponse(`^POST \S*/login\?|^POST \S*/users/login`, `"tokenTtl"`, `"expires"`))).
 			mustFail("missing", tasksOf("java1 java2 java3 go rust csharp", "log-in")),

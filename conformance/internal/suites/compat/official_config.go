@@ -58,7 +58,7 @@ type publisher struct {
 }
 
 // publishFirst returns the publisher for further contents.
-func publishFirst(s *client.Session, c official.Client, config api.Config) *publisher {
+func publishFirst(s *client.Session, c official.Client, config api.Config, content string) *publisher {
 	p := &publisher{session: s, client: c, config: config, own: start(s, c, provider, c.Config)}
 
 	s.DeleteConfigAtEnd(config)
@@ -67,11 +67,11 @@ func publishFirst(s *client.Session, c official.Client, config api.Config) *publ
 	}
 
 	endTurn := s.AwaitTurnToPublish()
-	isPublished := p.publishAsClient(firstContent)
+	isPublished := p.publishAsClient(content)
 	endTurn()
 
 	if !isPublished {
-		p.publish(firstContent)
+		p.publish(content)
 	}
 	return p
 }
@@ -160,7 +160,7 @@ func reading(c official.Client) scenario {
 		Run: func(s *client.Session) {
 			config := newConfig(s)
 			if p := start(s, c, consumer, c.Config); p != nil {
-				publishFirst(s, c, config)
+				publishFirst(s, c, config, firstContent)
 				awaitFirst(s, c, p, config)
 			}
 		},
@@ -183,21 +183,13 @@ func listening(c official.Client) scenario {
 				return
 			}
 
-			writer := publishFirst(s, c, config)
+			writer := publishFirst(s, c, config, firstContent)
 			if !awaitFirst(s, c, p, config) {
 				return
 			}
 
 			l := &listener{client: c, process: p, config: config, content: firstContent}
-			l.listen()
-			s.Repeat(client.PollInterval, time.Second, l.react) // a long poll must be held by now
-
-			s.Mark(changeMark)
-			writer.publish(secondContent)
-			s.Watch(s.ConfigPatience(), func() bool {
-				l.react()
-				return l.content == secondContent
-			})
+			l.follow(s, func() { writer.publish(secondContent) })
 		},
 		Checks: []suites.Check{c.Check("listen", c.Connects(consumer), readsFirst(c), getsChange(c))},
 	}
@@ -216,6 +208,19 @@ type listener struct {
 	// handled counts the notifications over gRPC, and isReported is true if the last answer to Listen has named the configuration.
 	handled    int
 	isReported bool
+}
+
+// follow listens until the application has the second content, which the function publishes.
+func (l *listener) follow(s *client.Session, publish func()) {
+	l.listen()
+	s.Repeat(client.PollInterval, time.Second, l.react) // a long poll must be held by now
+
+	s.Mark(changeMark)
+	publish()
+	s.Watch(s.ConfigPatience(), func() bool {
+		l.react()
+		return l.content == secondContent
+	})
 }
 
 func (l *listener) listen() {

@@ -15,8 +15,14 @@ import (
 // officialClients returns a scenario for each task of each official client. The area auth has their logins.
 func officialClients() (all []scenario) {
 	for _, c := range official.Clients {
-		all = append(all, registration(c), stayingAlive(c), discovery(c), subscription(c), reading(c), listening(c))
+		all = append(all, registration(c), stayingAlive(c), discovery(c), subscription(c), earlySubscription(c))
+		all = append(all, reading(c), listening(c), earlyListening(c))
+		if c.Query != "" {
+			all = append(all, query(c))
+		}
 	}
+
+	// Java 3.x has no early listener, because Nacos 2.x never notifies its tenant. It sees only changes of existing configurations there.
 	return append(all, reading(official.Java3), listening(official.Java3))
 }
 
@@ -316,5 +322,31 @@ func discovery(c official.Client) scenario {
 			acknowledgePushes(s, p)
 		},
 		Checks: []suites.Check{c.Check("discover", c.Connects(consumer), official.InLast(consumer+".discover", discovers))},
+	}
+}
+
+// query has a service of its own, because a server may keep lists only for services with subscribers.
+func query(c official.Client) scenario {
+	finds := func(h engine.History, a api.Answer) *match.Fault {
+		return c.FindsByQuery(a, serviceOf(h), match.Fact(h, "instance"))
+	}
+
+	return scenario{
+		ID:          "compat.discover-unsubscribed." + c.ID,
+		Description: "An application asks for the instances of a service with the requests of " + c.Name + ", and does not subscribe.",
+		APIs:        []*api.Version{c.API},
+		Run: func(s *client.Session) {
+			i := newInstance(s)
+			p := start(s, c, consumer, c.Naming)
+			if p == nil {
+				return
+			}
+
+			provide(s, c, provider, i)
+			s.AwaitVisible(func() bool {
+				return c.FindsByQuery(p.Send("query", c.Query, official.ForInstance(i)), i.Service, i.Address()) == nil
+			})
+		},
+		Checks: []suites.Check{c.Check("discover-unsubscribed", c.Connects(consumer), official.InLast(consumer+".query", finds))},
 	}
 }

@@ -73,30 +73,16 @@ func subscribe(s *client.Session, c official.Client) {
 
 	removeFirst := provide(s, c, provider, first)
 
-	application := &subscriber{session: s, client: c, process: p, values: official.ForInstance(first)}
-	application.ask("subscribe", c.Subscribe)
-
-	cause := func(ch change, act func(), addresses ...string) {
-		s.Sleep(time.Second) // for servers whose lastRefTime counts seconds, the verdict would depend on chance
-		s.Mark(ch.begun)
-		act()
-
-		slices.Sort(addresses)
-		s.AwaitVisible(func() bool {
-			known, _ := c.Known(first.Service, application.update())
-			return slices.Equal(known, addresses)
-		})
-		s.Mark(ch.ended)
-	}
+	application := newSubscriber(s, c, p, first)
 
 	var removeSecond func()
 	subscribed := s.Now()
-	cause(secondComes, func() { removeSecond = provide(s, c, "second-provider", second) }, first.Address(), second.Address())
+	application.follow(secondComes, func() { removeSecond = provide(s, c, "second-provider", second) }, first.Address(), second.Address())
 
 	s.SleepUntil(subscribed, stayTime)
-	cause(secondGoes, removeSecond, first.Address())
+	application.follow(secondGoes, removeSecond, first.Address())
 	if c.SeesEmptyLists {
-		cause(lastGoes, removeFirst)
+		application.follow(lastGoes, removeFirst)
 	}
 	acknowledgePushes(s, p)
 }
@@ -106,12 +92,34 @@ type subscriber struct {
 	session *client.Session
 	client  official.Client
 	process *official.Process
+	service api.Service
 	values  official.Values
 
 	// lists are the answers and the pushes, the oldest first.
 	lists       []api.Answer
 	pushes      int
 	nextRefresh time.Time
+}
+
+// newSubscriber subscribes to the service of an instance.
+func newSubscriber(session *client.Session, c official.Client, p *official.Process, i api.Instance) *subscriber {
+	s := &subscriber{session: session, client: c, process: p, service: i.Service, values: official.ForInstance(i)}
+	s.ask("subscribe", c.Subscribe)
+	return s
+}
+
+// follow makes a change, and waits until the application knows the addresses.
+func (s *subscriber) follow(ch change, act func(), addresses ...string) {
+	s.session.Sleep(time.Second) // for servers whose lastRefTime counts seconds, the verdict would depend on chance
+	s.session.Mark(ch.begun)
+	act()
+
+	slices.Sort(addresses)
+	s.session.AwaitVisible(func() bool {
+		known, _ := s.client.Known(s.service, s.update())
+		return slices.Equal(known, addresses)
+	})
+	s.session.Mark(ch.ended)
 }
 
 func (s *subscriber) ask(step, request string) {
@@ -131,8 +139,8 @@ func (s *subscriber) update() []api.Answer {
 	s.lists = append(s.lists, pushes[s.pushes:]...)
 	s.pushes = len(pushes)
 
-	if s.client.Refresh != "" && s.session.Now().After(s.nextRefresh) {
-		s.ask("poll", s.client.Refresh)
+	if s.client.Refreshes && s.session.Now().After(s.nextRefresh) {
+		s.ask("poll", s.client.Query)
 	}
 	return s.lists
 }

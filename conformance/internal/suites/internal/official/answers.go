@@ -80,6 +80,21 @@ func (c Client) Content(a api.Answer) (string, *match.Fault) {
 	return content, nil
 }
 
+// AcceptMissing reads the answer to Read for a configuration that does not exist, as a client with NeedsNotFound does.
+func (c Client) AcceptMissing(a api.Answer) *match.Fault {
+	served := c.API.ServedConfig(a, nil)
+
+	switch {
+	case served.Content != "":
+		return &match.Fault{Kind: reports.WrongContent, Text: "Reads of a missing configuration get a content"}
+	case a.IsMissing(), a.LacksRoute():
+		return &match.Fault{Kind: reports.Refused}
+	case c.isRefusal(a) && (!served.NotFound || a.Type == "ErrorResponse"):
+		return &match.Fault{Kind: reports.WrongError, Text: "Reads of a missing configuration get another error than \"not found\""}
+	}
+	return nil
+}
+
 // Changed reads a notification, or the answer to Listen. It reports whether the client learns that the configuration has changed.
 func (c Client) Changed(a api.Answer, config api.Config) (bool, *match.Fault) {
 	if fault := c.acceptChanges(a); fault != nil {

@@ -20,6 +20,11 @@ type Client struct {
 
 	// SeesEmptyLists is false for a client that keeps its last list when no instance is left.
 	SeesEmptyLists bool
+	// Refreshes is true for a client that repeats Query beside its subscription; see RefreshInterval.
+	Refreshes bool
+	// NeedsNotFound is true for a client that reads a missing configuration without an error only if the server says "not found".
+	// The clients for Java and C# hide other errors too, and the client for Rust returns an error in both cases.
+	NeedsNotFound bool
 	// AfterNotification is what the client does when it is notified over gRPC that a configuration has changed.
 	AfterNotification Reaction
 	// Tenant is the name by which it asks for configurations of the default namespace.
@@ -48,8 +53,8 @@ type Requests struct {
 	Beat, LightBeat string
 	// Discover is what the client sends when an application asks for instances. Over HTTP, it repeats Subscribe to find changes.
 	Discover, Subscribe string
-	// Refresh is the query that some clients send beside their subscription over gRPC; see RefreshInterval.
-	Refresh string
+	// Query asks for instances over gRPC without a subscription. It is empty for a client that always subscribes.
+	Query string
 
 	Publish, Read, Listen string
 

@@ -10,18 +10,23 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// list reads a push, or the answer to Discover, Subscribe or Refresh.
+// list reads a push, or an answer that a subscriber gets.
 func (c Client) list(a api.Answer) (map[string]any, *match.Fault) {
+	if a.Type == Queried && c.Refreshes {
+		return c.listIn(a, Queried)
+	}
+	return c.listIn(a, Subscribed)
+}
+
+// listIn reads a push, or an answer that should have the payload type.
+func (c Client) listIn(a api.Answer, payloadType string) (map[string]any, *match.Fault) {
 	object := a.JSON()
 
 	var fault *match.Fault
-	switch {
-	case a.Type == "NotifySubscriberRequest":
+	if a.Type == "NotifySubscriberRequest" {
 		fault = c.decode(object, anyRequest, a.Type)
-	case a.Type == Queried && c.Refresh != "":
-		fault = c.Accept(a, Queried)
-	default:
-		fault = c.Accept(a, Subscribed)
+	} else {
+		fault = c.Accept(a, payloadType)
 	}
 	if fault != nil {
 		return nil, fault
@@ -41,7 +46,7 @@ func (c Client) list(a api.Answer) (map[string]any, *match.Fault) {
 	return inner, nil
 }
 
-// RefreshInterval returns the time from a list to the next Refresh: six times its cacheMillis, within limits. With Nacos it is a minute.
+// RefreshInterval returns the time from a list to the next Query: six times its cacheMillis, within limits. With Nacos it is a minute.
 func RefreshInterval(list api.Answer) time.Duration {
 	millis, _ := list.Content()["cacheMillis"].(float64)
 	seconds := min(max(6*millis/1000, 1), 60)
@@ -60,7 +65,19 @@ func (c Client) Discovers(a api.Answer, service api.Service, address string) *ma
 	if fault != nil {
 		return fault
 	}
+	return c.finds(a, list, service, address)
+}
 
+// FindsByQuery is Discovers for the answer to Query.
+func (c Client) FindsByQuery(a api.Answer, service api.Service, address string) *match.Fault {
+	list, fault := c.listIn(a, Queried)
+	if fault != nil {
+		return fault
+	}
+	return c.finds(a, list, service, address)
+}
+
+func (c Client) finds(a api.Answer, list map[string]any, service api.Service, address string) *match.Fault {
 	if c.discoveredBy != anyName {
 		if fault := cmp.Or(checkName(list, service, c.discoveredBy), checkClusters(list, "")); fault != nil {
 			return fault
@@ -113,8 +130,10 @@ func (c Client) Known(service api.Service, lists []api.Answer) (addresses []stri
 			continue
 		}
 
-		previous = list
 		addresses = addressesIn(a)
+		if len(addresses) > 0 || c.SeesEmptyLists { // other clients do not keep an empty list, nor its time
+			previous = list
+		}
 	}
 	return addresses, fault
 }

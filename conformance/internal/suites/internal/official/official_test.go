@@ -23,6 +23,10 @@ func TestRequestsAreWellFormed(t *testing.T) {
 			requests = append(requests, c.Beat)
 		}
 
+		if c.Query != "" {
+			requests = append(requests, c.Query)
+		}
+
 		for _, request := range requests {
 			if filled := values.Fill(request); !isWellFormed(c, filled) {
 				t.Errorf("%s: expected a complete request, found %q", c.ID, filled)

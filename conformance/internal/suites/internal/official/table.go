@@ -118,6 +118,7 @@ func javaOverGRPC(version, tenant, abilities string) Client {
 			Deregister: "InstanceRequest " + service + `"type":"deregisterInstance",` + instance,
 			Discover:   subscribe,
 			Subscribe:  subscribe,
+			Query:      "ServiceQueryRequest " + service + `"cluster":"","healthyOnly":false,"udpPort":0,"module":"naming"}`,
 
 			Publish: "ConfigPublishRequest " + config + `"content":"{content}","additionMap":{"encryptedDataKey":"","type":"text"},"module":"config"}`,
 			Read:    "ConfigQueryRequest " + config + `"notify":false,"module":"config"}`,
@@ -171,6 +172,7 @@ var golang = Client{
 		Logins:       []string{"POST /v1/auth/users/login password={password}&username={user}"},
 		LoginHeaders: map[string]string{"Content-Type": formType, "User-Agent": "Go-http-client/1.1"},
 	},
+	NeedsNotFound: true,
 	reading: reading{
 		decoder: decoder{
 			required: names{"NotifySubscriberRequest": "requestId", login: "tokenTtl"}, // it panics without either
@@ -217,7 +219,8 @@ var python = Client{
 		Logins:       []string{"POST /v1/auth/users/login?username={user}&password={password}"},
 		LoginHeaders: map[string]string{"Accept": "*/*", "Content-Type": "application/octet-stream", "User-Agent": "Python/3.11 aiohttp/3.14.5"},
 	},
-	connecting: connecting{awaitsAck: true},
+	NeedsNotFound: true,
+	connecting:    connecting{awaitsAck: true},
 	reading: reading{
 		decoder: decoder{
 			required: names{serviceInfo: "name groupName", host: "ip port"},
@@ -265,7 +268,8 @@ var node = Client{
 
 		Credentials: "username={user}&password={password}",
 	},
-	reading: reading{discoveredBy: groupInName, notifiedBy: groupInName, subscribedClusters: api.DefaultCluster, ignoresTenant: true},
+	NeedsNotFound: true,
+	reading:       reading{discoveredBy: groupInName, notifiedBy: groupInName, subscribedClusters: api.DefaultCluster, ignoresTenant: true},
 }
 
 const (
@@ -297,7 +301,7 @@ var rust = Client{
 		Deregister: `InstanceRequest {"type":"deregisterInstance",` + rustInstance + rustService,
 		Discover:   rustSubscribe,
 		Subscribe:  rustSubscribe,
-		Refresh:    `ServiceQueryRequest {"cluster":"","healthyOnly":false,"udpPort":0,` + rustService,
+		Query:      `ServiceQueryRequest {"cluster":"","healthyOnly":false,"udpPort":0,` + rustService,
 
 		Publish: `ConfigPublishRequest {"content":"{content}","casMd5":null,"additionMap":{"encryptedDataKey":""},` + rustConfig,
 		Read:    `ConfigQueryRequest {` + rustConfig,
@@ -306,6 +310,7 @@ var rust = Client{
 
 		Logins: []string{"POST /v1/auth/login?username={user}&password={password}"}, LoginHeaders: map[string]string{"Accept": "*/*"},
 	},
+	Refreshes:         true,
 	AfterNotification: ReadOnly,
 	connecting:        connecting{checksLast: true},
 	reading: reading{
@@ -354,7 +359,7 @@ var csharp = Client{
 		Deregister: `InstanceRequest {"type":"deregisterInstance",` + csharpInstance + csharpService,
 		Discover:   csharpSubscribe,
 		Subscribe:  csharpSubscribe,
-		Refresh:    `ServiceQueryRequest {"cluster":"","healthyOnly":false,"udpPort":0,` + csharpService,
+		Query:      `ServiceQueryRequest {"cluster":"","healthyOnly":false,"udpPort":0,` + csharpService,
 
 		Publish: "ConfigPublishRequest " + csharpConfig + `"content":"{content}",` +
 			`"additionMap":{"tag":null,"appName":null,"betaIps":null,"type":"text","encryptedDataKey":""},` + csharpRequest,
@@ -365,7 +370,7 @@ var csharp = Client{
 		Logins:       []string{"POST /v1/auth/users/login username={user}&password={password}"},
 		LoginHeaders: map[string]string{"Content-Type": formType},
 	},
-	SeesEmptyLists: true,
+	SeesEmptyLists: true, Refreshes: true,
 	reading: reading{
 		decoder: decoder{
 			required: names{serviceInfo: "name", login: "tokenTtl"},
