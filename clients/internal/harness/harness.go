@@ -43,8 +43,9 @@ const (
 	SetUpFailed = "set-up failed"
 	// AdapterFailed says that an adapter has crashed, hung or broken the protocol.
 	AdapterFailed = "adapter failed"
-	// DataRace comes with AdapterFailed if the race detector of Go has ended the adapter. Its value is adapter.RaceError.Stacks.
-	DataRace = "data race"
+	// DataRace and RaceStacks come with AdapterFailed if the race detector of Go has ended the adapter.
+	DataRace   = "data race"
+	RaceStacks = "stacks of the data race"
 	// AdapterLate says that an adapter was short of processor time.
 	AdapterLate = "adapter late"
 	// Unsupported says that the adapter lacks something that the scenario needs, which its first calls had not shown.
@@ -378,7 +379,8 @@ func (e *Env) fail(err error) {
 
 	switch {
 	case isRace: // also in an optional feature: a race does not show that the library lacks it
-		e.mark(DataRace, race.Stacks)
+		e.mark(DataRace, race.Title())
+		e.mark(RaceStacks, race.Stacks())
 		e.end(AdapterFailed, err.Error())
 	case strings.Contains(err.Error(), "(signal: killed)"), strings.Contains(err.Error(), "(exit status 137)"):
 		e.mark(slowSetUp, "") // the system kills processes when it is out of memory

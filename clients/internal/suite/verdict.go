@@ -6,7 +6,6 @@ import (
 
 	"github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
@@ -66,14 +65,14 @@ func crashed(t *trace.Trace, failed *trace.Mark) trace.Result {
 
 // withRace names the data race behind a crash, so that all scenarios that it has ended are one finding.
 func withRace(t *trace.Trace, crash trace.Result) trace.Result {
-	mark := t.Mark(harness.DataRace)
-	if mark == nil {
+	race := t.Mark(harness.DataRace)
+	stacks := t.Mark(harness.RaceStacks)
+	if race == nil || stacks == nil {
 		return crash
 	}
 
-	race := adapter.RaceError{Stacks: mark.Value}
-	crash.Deviation = &reports.Deviation{Kind: reports.DataRace, Step: mark.Name, Text: race.Title(), Stacks: race.Stacks}
-	return crash.With(mark)
+	crash.Deviation = &reports.Deviation{Kind: reports.DataRace, Step: race.Name, Text: race.Value, Stacks: stacks.Value}
+	return crash.With(stacks)
 }
 
 // worst returns the first failure, or else the first result that is undecided, or else the last pass, or else the last result.
