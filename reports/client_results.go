@@ -142,7 +142,7 @@ func (r *Run) clientResults() []ClientResult {
 	checks := map[taskOfClient][]CheckResult{}
 	isExcluded := map[string]bool{} // by the id of a client
 	for _, c := range r.Checks {
-		if !c.isOfClient() {
+		if !c.isOfClient() || r.isOlderThan(c) {
 			continue
 		}
 
@@ -171,6 +171,11 @@ func (r *Run) clientResults() []ClientResult {
 		return nil
 	}
 	return results
+}
+
+// isOlderThan reports whether a whole log of an earlier release is evaluated with a check that it lacks. Its table stays as it was.
+func (r *Run) isOlderThan(c CheckResult) bool {
+	return r.Stop == nil && c.Verdict == NotRun && c.Code == string(OutcomeNotRecorded)
 }
 
 func (row clientRow) withoutTransport() ClientResult {

@@ -107,6 +107,16 @@ func TestTableOfClients(t *testing.T) {
 			want:    []string{"Clients that do not work, because the server lacks the HTTP API v1: Java 1.x. Not tested: Java 2.x and later, Go,"},
 		},
 		{
+			name:    "the log is older than a further check",
+			results: map[string]Result{"go-listen-early": {Verdict: NotRun, Code: string(OutcomeNotRecorded)}},
+			badge:   "passed, 7 of 7 clients work",
+		},
+		{
+			name:    "a further check is not decided",
+			results: map[string]Result{"go-listen-early": {Verdict: Inconclusive}},
+			want:    []string{"Go works works works works works not tested works"},
+		},
+		{
 			name:    "a further check breaks its cell",
 			results: map[string]Result{"java2-listen-early": failingWith("No event")},
 			badge:   "failed, 6 of 7 clients work",
