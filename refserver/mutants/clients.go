@@ -105,7 +105,7 @@ func clientMutants() []Mutant {
 			mustFail("missing", tasksOf(allClients+" java3", "publish read-config listen")),
 		mutant("compat.empty-tag-sent", "The answer to a read over gRPC has an empty text in tag.",
 			rewriting(inResponse(`^ConfigQueryRequest`, `"content":`, `"tag":"","content":`))).
-			mustFail("wrong-body", tasksOf("go python", "read-config listen listen-early")),
+			mustFail("wrong-body", tasksOf("go python", "read-config read-config-early listen listen-early")),
 		mutant("compat.default-tenant-named", "Notifications name the default namespace default.",
 			rewriting(
 				inResponse(`^POST \S*/listener`, `%01`, "%02default%01"),

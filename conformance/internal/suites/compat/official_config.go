@@ -105,24 +105,24 @@ func (p *publisher) publishAsClient(content string) (isPublished bool) {
 	return p.own != nil
 }
 
-// awaitFirst reports whether the client gets the first content. It gives up at once on an answer that the client cannot read.
-func awaitFirst(s *client.Session, c official.Client, p *official.Process, config api.Config) (goesOn bool) {
+// awaitContent reports whether the client gets a content. It gives up at once on an answer that the client cannot read.
+func awaitContent(s *client.Session, c official.Client, p *official.Process, config api.Config, want string) (goesOn bool) {
 	s.Watch(s.ConfigPatience(), func() bool {
 		a := p.Send("read", c.Read, official.ForConfig(config, ""))
 		content, fault := c.Content(a)
-		goesOn = content == firstContent || a.IsMissing()
+		goesOn = content == want || a.IsMissing()
 
 		isFinal := fault != nil && fault.Kind != reports.Refused
-		return content == firstContent || isFinal
+		return content == want || isFinal
 	})
 	return goesOn
 }
 
-// readsFirst finds why the client does not get the first content.
-func readsFirst(c official.Client) official.Finder {
+// readsContent finds why the client does not get a content.
+func readsContent(c official.Client, want string) official.Finder {
 	return official.InLast(consumer+".read", func(h engine.History, a api.Answer) *match.Fault {
 		content, fault := c.Content(a)
-		if fault != nil || content == firstContent {
+		if fault != nil || content == want {
 			return fault
 		}
 
@@ -161,12 +161,12 @@ func reading(c official.Client) scenario {
 			config := newConfig(s)
 			if p := start(s, c, consumer, c.Config); p != nil {
 				publishFirst(s, c, config, firstContent)
-				awaitFirst(s, c, p, config)
+				awaitContent(s, c, p, config, firstContent)
 			}
 		},
 		Checks: []suites.Check{
 			c.Check("publish", c.Connects(consumer, provider), c.Accepts(provider+".publish", official.Published), isServed),
-			c.Check("read-config", c.Connects(consumer), readsFirst(c)),
+			c.Check("read-config", c.Connects(consumer), readsContent(c, firstContent)),
 		},
 	}
 }
@@ -184,14 +184,14 @@ func listening(c official.Client) scenario {
 			}
 
 			writer := publishFirst(s, c, config, firstContent)
-			if !awaitFirst(s, c, p, config) {
+			if !awaitContent(s, c, p, config, firstContent) {
 				return
 			}
 
 			l := &listener{client: c, process: p, config: config, content: firstContent}
 			l.follow(s, func() { writer.publish(secondContent) })
 		},
-		Checks: []suites.Check{c.Check("listen", c.Connects(consumer), readsFirst(c), getsChange(c))},
+		Checks: []suites.Check{c.Check("listen", c.Connects(consumer), readsContent(c, firstContent), getsChange(c))},
 	}
 }
 

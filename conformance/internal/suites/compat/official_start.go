@@ -76,7 +76,8 @@ func earlyListening(c official.Client) scenario {
 	checks := []suites.Check{c.Check("listen-early", c.Connects(consumer), getsChange(c))}
 	if c.NeedsNotFound {
 		isMissing := func(_ engine.History, a api.Answer) *match.Fault { return c.AcceptMissing(a) }
-		checks = append(checks, c.Check("read-config-early", c.Connects(consumer), official.InLast(consumer+".read-early", isMissing)))
+		readsNothing := official.InLast(consumer+".read-early", isMissing)
+		checks = append(checks, c.Check("read-config-early", c.Connects(consumer), readsNothing, readsContent(c, secondContent)))
 	}
 
 	return scenario{
@@ -94,6 +95,9 @@ func earlyListening(c official.Client) scenario {
 
 			l := &listener{client: c, process: p, config: config}
 			l.follow(s, func() { publishFirst(s, c, config, secondContent) })
+			if c.NeedsNotFound {
+				awaitContent(s, c, p, config, secondContent)
+			}
 		},
 		Checks: checks,
 	}
