@@ -28,6 +28,7 @@ func NewRun(log *Log) *Run {
 func (r *Run) Describe(log *Log) {
 	markBlocked(r.Checks)
 	r.Races = log.Confirmation().Races
+	r.Copies = log.Confirmation().Copies
 	r.Statements = append(r.Statements, r.rareLosses()...)
 	if r.Kind != ChaosRun { // package chaos has its own statements
 		r.Statements = append(r.Statements, log.Confirmation().statements()...)

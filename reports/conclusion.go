@@ -63,7 +63,8 @@ func (r *Run) expectedFailures() (parts []string) {
 	if known > 0 {
 		parts = append(parts, Number(known, "known failure"))
 	}
-	if cleared > 0 && r.Kind == ChaosRun {
+	isClearedByRepetition := func(s Suspect) bool { return s.Decision == DecisionFlaky || s.Decision == DecisionRare }
+	if cleared > 0 && r.Kind == ChaosRun && !slices.ContainsFunc(r.Suspects, isClearedByRepetition) {
 		parts = append(parts, fmt.Sprintf("%d cleared by the old build", cleared))
 	} else if cleared > 0 {
 		parts = append(parts, fmt.Sprintf("%d cleared by repetition", cleared))

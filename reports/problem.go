@@ -15,6 +15,8 @@ type Problem struct {
 	Title string
 	// Checks begin with the most important one that is not blocked.
 	Checks []CheckResult
+	// Sightings are the violations of a chaos run that have this cause. A check of such a run can belong to several problems.
+	Sightings []Sighting
 }
 
 // cause is what the checks of a problem have in common.
@@ -83,6 +85,11 @@ func causes(checks []CheckResult) []cause {
 // repair would gain the most checks, and of two equal problems the one with the more important requirement.
 func (r *Run) Problems() []Problem {
 	checks := slices.DeleteFunc(slices.Clone(r.Checks), func(c CheckResult) bool { return c.Expectation.Status == Expected })
+	var ofSignatures []Problem
+	if r.Kind == ChaosRun {
+		ofSignatures, checks = chaosProblems(checks)
+	}
+
 	index := map[cause]int{}
 	var problems []Problem
 	for i, key := range causes(checks) {
@@ -99,6 +106,8 @@ func (r *Run) Problems() []Problem {
 		})
 		problems[i].Title = p.title()
 	}
+
+	problems = append(ofSignatures, problems...)
 	slices.SortStableFunc(problems, func(a, b Problem) int {
 		return cmp.Or(
 			lists.FalseFirst(!failed(a.Checks[0].Verdict), !failed(b.Checks[0].Verdict)),

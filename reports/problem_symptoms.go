@@ -10,8 +10,20 @@ import (
 // The details of a problem are those of one check. Without this list, a defect that fails every scenario would hide a defect that
 // only one fault shows.
 func (p Problem) symptoms() []string {
+	lines := p.kindsOfSightings()
+	if len(lines) == 0 {
+		lines = p.kindsOfSymptoms()
+	}
+
+	if len(lines) < 2 {
+		return nil
+	}
+	return lines
+}
+
+// kindsOfSymptoms is for symptoms without signatures.
+func (p Problem) kindsOfSymptoms() (lines []string) {
 	isListed := map[string]bool{}
-	var lines []string
 	for _, c := range p.Checks {
 		for _, s := range c.UnexcusedSymptoms {
 			kind := s.kind()
@@ -22,10 +34,6 @@ func (p Problem) symptoms() []string {
 			isListed[kind] = true
 			lines = append(lines, s.describeIn(c.Area))
 		}
-	}
-
-	if len(lines) < 2 {
-		return nil
 	}
 	return lines
 }

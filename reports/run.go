@@ -42,6 +42,8 @@ type Run struct {
 	Suspects []Suspect `json:"suspects,omitempty"`
 	// Races are the failures that only some attempts have shown. Only a run that writes an expectations file counts them.
 	Races []Race `json:"races,omitempty"`
+	// Copies are the findings of a chaos run that were repeated on their own.
+	Copies []CopiedFinding `json:"copies,omitempty"`
 	// Routes are the routes that the build declares. Only a sweep of a distribution has them.
 	Routes []Route `json:"routes,omitempty"`
 	// MissingParts are the parts of the workload that a chaos run has left out. Other runs, and reports up to release 0.8.0, lack the list.
@@ -227,6 +229,8 @@ type TimelineResult struct {
 	// Outcome is "not-recorded" for a timeline that did not start or whose end is missing.
 	Outcome Outcome `json:"outcome"`
 	Reason  string  `json:"reason,omitempty"`
+	// Copies is the number of items in a scenario that copies one item.
+	Copies int `json:"copies,omitempty"`
 	// Overview shows the faults and their consequences. It is absent from conformance runs.
 	Overview *Overview `json:"overview,omitempty"`
 	// Steps are the events of the timeline, if it has evidence. Only the HTML report shows them.

@@ -25,6 +25,10 @@ type Confirmation struct {
 	// BaseName names the old build of a chaos run. Excuses allow the symptoms that it has shown in the checks of the suspects.
 	BaseName string        `json:"baseName,omitempty"`
 	Excuses  []Expectation `json:"excuses,omitempty"`
+	// RareLosses allow the symptoms that the rare suspects of a chaos run have had.
+	RareLosses []Expectation `json:"rareLosses,omitempty"`
+	// Copies has the findings of a chaos run that were repeated on their own.
+	Copies []CopiedFinding `json:"copies,omitempty"`
 	// Problem says why a repetition could not be made. It is empty as a rule.
 	Problem string        `json:"problem,omitempty"`
 	Lasted  time.Duration `json:"lasted"`
@@ -56,6 +60,17 @@ type Suspect struct {
 	// Replays says how often the builds have got the earlier requests of the run, because a fresh server did not show the suspect.
 	// New and Old are then the counts after the last replay.
 	Replays int `json:"replays,omitempty"`
+}
+
+// CopiedFinding is a finding of a chaos run whose item has met the same faults again, in many copies.
+type CopiedFinding struct {
+	Title string `json:"title"`
+	// Scenario has shown the finding in the item that Recipe makes.
+	Scenario string `json:"scenario"`
+	Recipe   Recipe `json:"recipe"`
+	// New and Old count the copies that have shown the finding on each build.
+	New Frequency `json:"new"`
+	Old Frequency `json:"old"`
 }
 
 // Decision is what the repetitions of a suspect prove.
@@ -259,7 +274,7 @@ func (r *Run) rareLosses() []Statement {
 	if len(details) == 0 {
 		return nil
 	}
-	text := "Data was lost or wrong once in " + Number(len(details), "check") + ", as it is by chance with the old build or the expectations. " +
+	text := "Data was lost or wrong once in " + Number(len(details), "check") + ", as it is by chance with the old build, the expectations or this release. " +
 		"That fails a run only with --defects."
 	return []Statement{{Topic: "rare-losses", Kind: StatementSummary, Text: text, Details: details}}
 }

@@ -34,6 +34,8 @@ type Symptom struct {
 	IsLasting bool `json:"lasting,omitempty"`
 	// Example is a sentence about one affected item. Only the invariant read-back writes an example, and known failures ignore it.
 	Example string `json:"example,omitempty"`
+	// Details has the signatures of a symptom of a chaos run. Reports up to release 0.9.0 lack it.
+	Details *SymptomDetails `json:"details,omitempty"`
 	// IsUnproven is true if a slow machine can explain the symptom. It needs no excuse, but gets one for the runs that prove it.
 	IsUnproven bool `json:"unproven,omitempty"`
 }
@@ -73,6 +75,8 @@ type KnownSymptom struct {
 	Limit int `json:"limit,omitempty"`
 	// Percent is the highest count as a percentage of all items. It applies only to symptoms with a total.
 	Percent int `json:"percent,omitempty"`
+	// Where must cover all signatures of the symptom.
+	Where Signature `json:"where,omitzero"`
 }
 
 // Kind returns the kind of deviation that the case begins with. For another case, the result is none of the kinds.

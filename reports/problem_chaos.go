@@ -1,0 +1,239 @@
+package reports
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/lists"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+)
+
+// This file groups the violations of a chaos run by their cause, across invariants, reads and scenarios.
+
+// Sighting is a violation in one check.
+type Sighting struct {
+	Check, Scenario string
+	Symptom         Symptom
+	Violation       Violation
+}
+
+// SightingsOf returns the violations behind some symptoms of a check.
+func SightingsOf(c CheckResult, symptoms []Symptom) (all []Sighting) {
+	for _, s := range symptoms {
+		for _, v := range s.Violations() {
+			all = append(all, Sighting{Check: c.ID, Scenario: c.Area, Symptom: s, Violation: v})
+		}
+	}
+	return all
+}
+
+// Kind is equal for the sightings of one known defect, and otherwise for those that have the same data wrong in the same way.
+func (s Sighting) Kind() string { return cmp.Or(s.Symptom.Cause, s.Violation.Signature.statement("")) }
+
+// NeedsNoFault reports whether the violation has begun before the first fault of its scenario.
+func (s Sighting) NeedsNoFault() bool { return !s.Violation.Signature.Fault.Has(FaultAny) }
+
+// chaosProblems returns a problem for each cause, and the checks that also have symptoms without a signature.
+func chaosProblems(checks []CheckResult) (problems []Problem, others []CheckResult) {
+	var sightings []Sighting
+	for _, c := range checks {
+		lacksSignature := func(s Symptom) bool { return len(s.Violations()) == 0 }
+		own := SightingsOf(c, c.UnexcusedSymptoms)
+		sightings = append(sightings, own...)
+
+		if len(own) == 0 || slices.ContainsFunc(c.UnexcusedSymptoms, lacksSignature) {
+			c.UnexcusedSymptoms = lists.Filter(c.UnexcusedSymptoms, lacksSignature)
+			others = append(others, c)
+		}
+	}
+
+	// The first sighting of a problem gives its title.
+	slices.SortStableFunc(sightings, func(a, b Sighting) int {
+		return cmp.Or(
+			cmp.Compare(a.Violation.Signature.rankOfWrong(), b.Violation.Signature.rankOfWrong()),
+			lists.FalseFirst(!a.NeedsNoFault(), !b.NeedsNoFault()),
+			cmp.Compare(b.Symptom.Count, a.Symptom.Count))
+	})
+
+	groups := lists.GroupBy(sightings, causeAmong(sightings))
+	for _, group := range groups {
+		problems = append(problems, Problem{Title: titleOf(group), Checks: checksOf(group, checks, sightings), Sightings: group})
+	}
+	return problems, others
+}
+
+// causeAmong returns the function that names the cause of a sighting. The sightings must begin with the worst.
+//
+// One lost item shows in many reads: a list lacks it, and a summary has another count. So all reads of an item have the cause of its
+// worst read. A failed snapshot can stop a Raft group, and then explains all that follows, unless that also shows without a fault.
+func causeAmong(sightings []Sighting) func(Sighting) string {
+	kindOfItem := func(s Sighting) string {
+		if s.Symptom.Cause != "" || len(s.Violation.Items) == 0 {
+			return s.Kind()
+		}
+
+		worst := slices.IndexFunc(sightings, func(other Sighting) bool {
+			isOfItem := other.Check == s.Check && slices.Contains(other.Violation.Items, s.Violation.Items[0])
+			return isOfItem && other.Violation.Signature.Data == s.Violation.Signature.Data
+		})
+		return sightings[worst].Kind()
+	}
+
+	needsNoFault := map[string]bool{}
+	for _, s := range sightings {
+		if s.NeedsNoFault() && !s.followsFailedSnapshot() {
+			needsNoFault[kindOfItem(s)] = true
+		}
+	}
+
+	return func(s Sighting) string {
+		kind := kindOfItem(s)
+		if s.followsFailedSnapshot() && !needsNoFault[kind] {
+			return GivenFailedSnapshot
+		}
+		return kind
+	}
+}
+
+func (s Sighting) followsFailedSnapshot() bool {
+	return s.Violation.Signature.Given.Has(GivenFailedSnapshot)
+}
+
+// checksOf returns the checks of a problem, each with what this problem has found in it. An error of the server comes first.
+func checksOf(group []Sighting, checks []CheckResult, all []Sighting) (found []CheckResult) {
+	for _, own := range lists.GroupBy(group, func(s Sighting) string { return s.Check }) {
+		first := own[0]
+		c := checks[slices.IndexFunc(checks, func(c CheckResult) bool { return c.ID == first.Check })]
+
+		// The reason and the evidence of a check are about its first violation, which can belong to another problem.
+		hasOtherProblems := len(lists.Filter(all, func(s Sighting) bool { return s.Check == c.ID })) > len(own)
+		if hasOtherProblems {
+			shown := slices.IndexFunc(own, func(s Sighting) bool { return strings.HasPrefix(c.Reason, s.Violation.Example) })
+			if shown < 0 {
+				c.Evidence = nil
+			}
+			c.Reason = own[max(shown, 0)].Violation.Example
+			c.Expectation.NewSymptoms = ""
+		}
+
+		if serverError := first.Violation.ServerError; serverError != "" {
+			c.Reason = serverError + "\n" + strings.Replace(c.Reason, "\n"+serverError, "", 1)
+		}
+
+		c.Code = first.Symptom.NarrowestCode()
+		c.Symptoms = nil
+		for _, s := range own {
+			c.Symptoms = append(c.Symptoms, s.Symptom)
+		}
+		found = append(found, c)
+	}
+	return found
+}
+
+// titleOf returns a sentence such as "After a restart from a Raft snapshot, a node lacks persistent instances".
+func titleOf(group []Sighting) string {
+	first := group[0].Violation.Signature
+	all := func(holds func(Sighting) bool) bool { return len(lists.Filter(group, holds)) == len(group) }
+
+	var properties []string
+	for _, s := range group {
+		properties = append(properties, s.Violation.Signature.Wrong.List()...)
+	}
+	statement := first.statement(listOr(lists.Unique(properties), "properties"))
+
+	switch {
+	case all(Sighting.followsFailedSnapshot):
+		return "After a failed Raft snapshot, " + statement
+	case slices.ContainsFunc(group, Sighting.NeedsNoFault):
+		return "Even without a fault, " + statement
+	}
+
+	common := slices.IndexFunc(faultPhrases, func(f faultPhrase) bool {
+		return all(func(s Sighting) bool { return s.Violation.Signature.Fault.Has(f.word) })
+	})
+	return faultPhrases[common].text + ", " + statement
+}
+
+// faultPhrase begins the title of a problem in which all violations have a word of Signature.Fault.
+type faultPhrase struct{ word, text string }
+
+// faultPhrases begin with the fault that does the most to a node.
+var faultPhrases = []faultPhrase{
+	{FaultErase, "After a start without its data"},
+	{FaultOwnSnapshot, "After a restart from a Raft snapshot"},
+	{FaultLeaderSnapshot, "After catching up by a Raft snapshot"},
+	{FaultRestart, "After its restart"},
+	{FaultRestartOfAny, "After a restart in the cluster"},
+	{FaultSeparation, "After nodes have lost each other"},
+	{FaultOfDatabase, "After a fault of the database"},
+	{FaultOfConnections, "After connections of gRPC clients have broken"},
+	{FaultAny, "After faults"},
+}
+
+// RankOfFault is smaller for a fault that does more to the wrong node.
+func (s Signature) RankOfFault() int {
+	at := slices.IndexFunc(faultPhrases, func(f faultPhrase) bool { return s.Fault.Has(f.word) })
+	if at < 0 {
+		return len(faultPhrases)
+	}
+	return at
+}
+
+// rankOfWrong is the index of the worst word in WrongWords. Other values of properties come last.
+func (s Signature) rankOfWrong() int {
+	at := slices.IndexFunc(WrongWords, s.Wrong.Has)
+	if at < 0 {
+		return len(WrongWords)
+	}
+	return at
+}
+
+// nounsOfData has the kinds of data whose word is no plain English.
+var nounsOfData = map[string]string{
+	"metadata": "what operators have set", "history": "rows of configuration history", "accounts": "users, roles or permissions",
+	"compare-and-set": "contended configurations", "requests": "its state", "server-state": "its state", "apis": "open APIs",
+}
+
+// statement says what is wrong. It names the properties if no word of WrongWords applies.
+func (s Signature) statement(properties string) string {
+	kind := cmp.Or(s.Data.List()...)
+	data := cmp.Or(nounsOfData[kind], strings.ReplaceAll(kind, "-", " "))
+	subject := cmp.Or(map[Words]string{RequestSubscribe: "a subscriber", RequestListen: "a listener"}[s.Read], "a node")
+
+	switch {
+	case s.Wrong.Has(WrongForeign):
+		return fmt.Sprintf("%s has %s with values that nobody has written", subject, data)
+	case s.Wrong.Has(WrongMissing):
+		return fmt.Sprintf("%s lacks %s", subject, data)
+	case s.Wrong.Has(WrongExtra) && s.Data.Has("health"):
+		return "a node lists persistent instances as healthy that answer no check"
+	case s.Wrong.Has(WrongExtra):
+		return fmt.Sprintf("%s has %s that should be gone", subject, data)
+	case s.Wrong.Has(WrongNotShown):
+		return fmt.Sprintf("a node acknowledges a change of %s, and does not show it", data)
+	case s.Wrong.Has(WrongHealth):
+		return fmt.Sprintf("%s takes live %s for unhealthy", subject, data)
+	case s.Wrong.Has(WrongStale):
+		return fmt.Sprintf("%s has old values of %s", subject, data)
+	case s.Wrong.Has(WrongFailure):
+		return fmt.Sprintf("%ss of %s fail", s.Read, data)
+	}
+	return fmt.Sprintf("a node has %s with other values: %s", data, properties)
+}
+
+// kindsOfSightings has a line for each kind of violation and fault, with the first scenario that has it.
+func (p Problem) kindsOfSightings() (lines []string) {
+	kindAndFault := func(s Sighting) string {
+		if s.Symptom.Cause != "" {
+			return s.Symptom.Cause
+		}
+		return fmt.Sprint(s.Kind(), s.Violation.Signature.RankOfFault())
+	}
+
+	for _, alike := range lists.GroupBy(p.Sightings, kindAndFault) {
+		lines = append(lines, fmt.Sprintf("in %s: %s", alike[0].Scenario, plaintext.Line(alike[0].Violation.Example)))
+	}
+	return lines
+}

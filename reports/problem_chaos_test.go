@@ -1,0 +1,102 @@
+package reports_test
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/decision"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+const afterSnapshot = "any,restart,restart-of-any,start-from-snapshot"
+
+// violating returns a symptom with one violation, which has some items of the read-back.
+func violating(data, wrong, fault reports.Words, items ...int) reports.Symptom {
+	v := reports.Violation{Signature: reports.Signature{Data: data, Wrong: wrong, Fault: fault, Read: "write"}, Example: string(data + " " + wrong), Items: items}
+	return reports.Symptom{Code: "differs", Property: v.Example, Details: &reports.SymptomDetails{Violations: []reports.Violation{v}}}
+}
+
+func afterFailedSnapshot(s reports.Symptom) reports.Symptom {
+	s.Details.Violations[0].Signature.Given = reports.GivenFailedSnapshot
+	s.Details.Violations[0].ServerError = "the snapshot has failed"
+	return s
+}
+
+func TestAFindingOfAChaosRunIsOneCause(t *testing.T) {
+	type symptoms = []reports.Symptom
+	const persistent = "persistent-instances"
+
+	for name, c := range map[string]struct {
+		scenarios []symptoms
+		titles    []string
+	}{
+		"several reads of one item": {
+			[]symptoms{{violating(persistent, "ipCount", afterSnapshot, 1), violating(persistent, "missing", afterSnapshot, 1, 2)}},
+			[]string{"After a restart from a Raft snapshot, a node lacks persistent instances"},
+		},
+		"two items that are wrong in other ways": {
+			[]symptoms{{violating(persistent, "weight", afterSnapshot, 3), violating(persistent, "missing", afterSnapshot, 1, 2)}},
+			[]string{
+				"After a restart from a Raft snapshot, a node lacks persistent instances",
+				"After a restart from a Raft snapshot, a node has persistent instances with other values: weight",
+			},
+		},
+		"several scenarios": {
+			[]symptoms{{violating(persistent, "missing", afterSnapshot)}, {violating(persistent, "missing", "any,restart")}},
+			[]string{"After its restart, a node lacks persistent instances"},
+		},
+		"also without a fault": {
+			[]symptoms{{violating("subscribers", "missing", afterSnapshot, 1)}, {violating("subscribers", "missing", "", 1)}},
+			[]string{"Even without a fault, a node lacks subscribers"},
+		},
+		"a failed snapshot beside a defect that needs no fault": {
+			[]symptoms{
+				{
+					afterFailedSnapshot(violating(persistent, "failure", afterSnapshot)), afterFailedSnapshot(violating(persistent, "missing", afterSnapshot)),
+					afterFailedSnapshot(violating("subscribers", "missing", afterSnapshot)),
+				},
+				{violating("subscribers", "missing", "")},
+			},
+			[]string{"After a failed Raft snapshot, a node lacks persistent instances", "Even without a fault, a node lacks subscribers"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			log := chaosLog(c.scenarios...)
+
+			var titles []string
+			for _, f := range decision.Assemble(log).Findings {
+				titles = append(titles, f.Title)
+			}
+			g.Expect(titles).To(ConsistOf(c.titles))
+			g.Expect(validate(t, rendered(t, "report.json", log))).To(Succeed())
+		})
+	}
+}
+
+func TestTheErrorOfAServerIsTheFirstEvidence(t *testing.T) {
+	run := decision.Assemble(chaosLog([]reports.Symptom{afterFailedSnapshot(violating("services", "missing", afterSnapshot))}))
+
+	NewWithT(t).Expect(run.Problems()[0].Checks[0].Reason).To(HavePrefix("the snapshot has failed\n"))
+}
+
+func TestAnEntryWithASignatureExcusesOnlyWhatItCovers(t *testing.T) {
+	rule := reports.KnownSymptom{Code: "differs", Where: reports.Signature{Data: "services", Wrong: "extra"}}
+	both := violating("services", "extra", "")
+	both.Details.Violations = append(both.Details.Violations, violating("services", "missing", "").Violations()...)
+
+	for name, c := range map[string]struct {
+		symptom reports.Symptom
+		exit    int
+	}{
+		"the same violation": {violating("services", "extra", ""), reports.ExitExpected},
+		"a further one":      {both, reports.ExitFailed},
+		"no signature":       {reports.Symptom{Code: "differs"}, reports.ExitFailed},
+	} {
+		log := chaosLog([]reports.Symptom{c.symptom})
+		log.Expectations = []reports.Expectation{{Check: "chaos.read-back", MayPass: true, Symptom: rule}}
+
+		NewWithT(t).Expect(decision.Assemble(log).Exit).To(Equal(c.exit), name)
+	}
+}
