@@ -90,6 +90,7 @@ func applyToChaos(run *reports.Run, confirmation reports.Confirmation, expectati
 		switch left := Unexcused(run.Checks[at], rules); {
 		case len(left) == 0:
 			s.Decision = reports.DecisionKnown
+		case s.Decision == reports.DecisionRare && len(Unexcused(run.Checks[at], slices.Concat(rules, confirmation.RareLosses))) == 0:
 		case s.Decision == reports.DecisionKnown || !IsRepeatable(s.Check, left):
 			s.Decision = reports.DecisionSevere
 		}

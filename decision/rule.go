@@ -52,6 +52,8 @@ func describes(known reports.KnownSymptom, s reports.Symptom) bool {
 		return false
 	case !slices.Contains([]string{"", s.Case, s.Race, s.NarrowestCase()}, known.Case):
 		return false
+	case !s.IsWithin(known.Where):
+		return false
 	case known.Percent > 0 && s.Total > 0 && 100*s.Count > known.Percent*s.Total:
 		return false
 	case known.Limit == 0 || s.Count == 0:

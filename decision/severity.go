@@ -50,6 +50,8 @@ var severeSymptoms = []struct {
 			"two-holders", "two-leaders", "no-majority",
 		},
 	},
+	// A consumer that gets no address cannot call, however short the gap is. The invariant forbids only gaps outside the limits.
+	{severity: Loss, prefix: "chaos.live-instances.", codes: []string{"missing", "unhealthy"}},
 	{severity: Loss, codes: []string{codeLostWrite, "not-stored"}},
 	{severity: Loss, codes: []string{codeNever}, kinds: []reports.DeviationKind{reports.MissingEntry}},
 }

@@ -12,6 +12,8 @@ import (
 type Slow struct {
 	suspects []reports.Suspect
 	rounds   int
+	// mayBeRare has the checks of AddLossByChance.
+	mayBeRare []string
 }
 
 // Add adds a failure that the control has not shown. A severe failure is decided at once, because no repetition could clear it.
@@ -23,6 +25,12 @@ func (l *Slow) Add(s reports.Suspect, severity decision.Severity) {
 		s.Sightings = 1
 	}
 	l.suspects = append(l.suspects, s)
+}
+
+// AddLossByChance adds a loss of a kind that the control has by chance. It is rare unless a repetition shows it again.
+func (l *Slow) AddLossByChance(s reports.Suspect) {
+	l.Add(s, decision.Ordinary)
+	l.mayBeRare = append(l.mayBeRare, s.Check)
 }
 
 // Open returns the checks that need a further repetition.
@@ -52,10 +60,16 @@ func (l *Slow) Count(attemptOf func(check string) (reports.Frequency, decision.S
 
 		attempt, severity := attemptOf(s.Check)
 		s.New = s.New.Plus(attempt)
-		s.Decision = decision.DecideSlow(decision.Evidence{
+
+		evidence := decision.Evidence{
 			Severity: severity, New: s.New, Control: reports.Frequency{Of: max(1, s.Old.Of)}, Findings: len(l.suspects),
 			IsLast: l.rounds == decision.MostSlowAttempts || severity != decision.Ordinary,
-		})
+		}
+		if slices.Contains(l.mayBeRare, s.Check) {
+			evidence.Severity = max(severity, decision.Loss)
+			evidence.IsHarmKnown = true
+		}
+		s.Decision = decision.DecideSlow(evidence)
 	}
 }
 
