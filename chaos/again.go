@@ -14,23 +14,33 @@ import (
 
 // Again runs the failed scenarios on further clusters of the tested build, to see whether a failure comes by chance.
 type Again struct {
-	// Run and Notify are as those of Base.
-	Run    func(ctx context.Context, number int, o Options) (*reports.Run, error)
+	Run FurtherRun
+	// Notify gets a line before each such run. It may be nil.
 	Notify func(string)
+	// HasExpectations is true if the user has named an expectations file.
+	HasExpectations bool
 }
 
-// runAgain repeats the remaining failures on the new build. It repeats nothing if one of them is severe, because the run fails anyway.
+// runAgain repeats the remaining failures with their whole scenarios. It repeats nothing if the run fails anyway: for a finding that
+// its copies have confirmed, or for a severe finding that the control does not have by chance.
 func (c control) runAgain(ctx context.Context) error {
 	again := c.options.Again
 	failures := c.remaining()
-	isSevere := func(f reports.CheckResult) bool { return !decision.IsRepeatable(f.ID, unmatched(f, c.log)) }
-	if again == nil || slices.ContainsFunc(failures, isSevere) {
+	failsAnyway := func(f reports.CheckResult) bool { return c.confirmed[f.ID] || !c.losesByChance(f) }
+	if again == nil || slices.ContainsFunc(failures, failsAnyway) || c.hasSeveralLosses() {
 		return nil
 	}
 
 	var suspects suspect.Slow
 	for _, failure := range failures {
-		suspects.Add(*c.suspectOf(failure.ID), decision.Ordinary)
+		symptoms := unmatched(failure, c.log)
+		if decision.IsRepeatable(failure.ID, symptoms) {
+			suspects.Add(*c.suspectOf(failure.ID), decision.Ordinary)
+			continue
+		}
+
+		suspects.AddLossByChance(*c.suspectOf(failure.ID))
+		c.outcome.RareLosses = append(c.outcome.RareLosses, decision.Expecting(failure.ID, symptoms)...)
 	}
 	defer func() {
 		for _, s := range suspects.Decided() {
@@ -54,6 +64,14 @@ func (c control) runAgain(ctx context.Context) error {
 		suspects.Count(func(check string) (reports.Frequency, decision.Severity) { return c.attemptIn(run, check) })
 	}
 	return nil
+}
+
+// hasSeveralLosses reports whether several scenarios have shown the same severe finding. They count as its repetitions.
+func (c control) hasSeveralLosses() bool {
+	return slices.ContainsFunc(decision.Assemble(c.log).Problems(), func(finding reports.Problem) bool {
+		severe := lists.Filter(finding.Sightings, func(s reports.Sighting) bool { return !decision.IsRepeatable(s.Check, []reports.Symptom{s.Symptom}) })
+		return len(lists.Distinct(severe, func(s reports.Sighting) string { return s.Scenario })) > 1
+	})
 }
 
 // attemptIn returns what a further run of the new build says about a check. A severe failure of any check in that scenario counts

@@ -1,6 +1,7 @@
 package chaos_test
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"testing"
@@ -26,7 +27,7 @@ func TestFurtherRunsClearOnlyADelayThatDoesNotComeAgain(t *testing.T) {
 
 	late := reports.Symptom{Code: "unhealthy"}
 	failing := func(s reports.Symptom) reports.CheckResult {
-		return reports.CheckResult{ID: "chaos.live-instances.steady", Area: "steady", Verdict: reports.Fail, Symptoms: []reports.Symptom{s}}
+		return reports.CheckResult{ID: "chaos.no-gaps.steady", Area: "steady", Verdict: reports.Fail, Symptoms: []reports.Symptom{s}}
 	}
 	passing := failing(late)
 	passing.Verdict = reports.Pass
@@ -34,7 +35,9 @@ func TestFurtherRunsClearOnlyADelayThatDoesNotComeAgain(t *testing.T) {
 	losing := reports.CheckResult{ID: "chaos.configurations.steady", Area: "steady", Verdict: reports.Fail, Symptoms: []reports.Symptom{{Code: "lost"}}}
 
 	for name, c := range map[string]struct {
-		isLasting bool
+		// selected replaces no-gaps, whose gaps are not severe.
+		selected string
+		isSevere bool
 		// further has the checks of each further run. A run beyond them does not start.
 		further [][]reports.CheckResult
 		decided string
@@ -44,17 +47,19 @@ func TestFurtherRunsClearOnlyADelayThatDoesNotComeAgain(t *testing.T) {
 		"each time":            {further: [][]reports.CheckResult{{failing(late)}, {failing(late)}}, decided: "failed: 2 of 2 times", exit: reports.ExitFailed},
 		"a loss in its place":  {further: [][]reports.CheckResult{{passing, losing}}, decided: "failed: 1 of 1 times", exit: reports.ExitFailed},
 		"no further cluster":   {decided: "failed: 1 of 1 times", exit: reports.ExitFailed},
-		"it has not recovered": {isLasting: true, decided: "failed: 1 of 1 times", exit: reports.ExitFailed},
+		"it has not recovered": {selected: "chaos.dead-instances", decided: "failed: 1 of 1 times", exit: reports.ExitFailed},
+		"a gap beyond the limits": {
+			selected: "chaos.live-instances", further: [][]reports.CheckResult{{passing}, {passing}}, isSevere: true,
+			decided: "failed: 1 of 1 times", exit: reports.ExitFailed,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			g := NewWithT(t)
 
-			selected := "chaos.live-instances"
 			servers := threeNodes
 			servers.Defect = expiresBetweenBeats
-			if c.isLasting {
-				selected = "chaos.dead-instances"
+			if c.selected == "chaos.dead-instances" {
 				servers.Defect = keepsRemovedInstances
 			}
 
@@ -68,15 +73,20 @@ func TestFurtherRunsClearOnlyADelayThatDoesNotComeAgain(t *testing.T) {
 			}
 
 			run := simulate(t, servers, steady, func(o *chaos.Options) {
-				o.Select = []string{selected}
+				o.Select = []string{cmp.Or(c.selected, "chaos.no-gaps")}
+				o.Tiers = nil
 				o.Seed = 7
-				o.Again = &chaos.Again{Run: again}
+				o.Again = &chaos.Again{Run: again, HasExpectations: true}
 			})
 
 			g.Expect(run.Suspects).To(HaveLen(1))
 			g.Expect(run.Suspects[0].Evidence()).To(HavePrefix(c.decided))
 			g.Expect(run.Exit).To(Equal(c.exit))
-			g.Expect(runs).To(Equal(len(c.further)))
+			if c.isSevere {
+				g.Expect(runs).To(BeZero())
+			} else {
+				g.Expect(runs).To(Equal(len(c.further)))
+			}
 		})
 	}
 }

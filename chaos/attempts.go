@@ -75,7 +75,7 @@ func (r *runner) runOnCluster(ctx context.Context, name string) error {
 	}
 
 	r.Cluster = l.Cluster
-	r.isNewCluster = !l.isUsed && l.remove != nil
+	r.mayBeNew = !l.isUsed
 	r.began = time.Now()
 	r.findCrashes()
 	err = r.run(ctx)

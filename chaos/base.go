@@ -18,24 +18,34 @@ import (
 // eight cases. Each further run would add minutes to every real regression.
 const MostBaseRuns = 3
 
+// FurtherRun gives the options a cluster of one build, calls Run with them, and removes the cluster. The number is RunOfCopies, or
+// counts the runs of whole scenarios from 1.
+type FurtherRun = func(ctx context.Context, number int, o Options) (*reports.Run, error)
+
+// RunOfCopies is the number of the run that repeats findings on their own.
+const RunOfCopies = 0
+
 // Base is the old build, on which the failed scenarios run too. A failure is cleared only if that build shows it.
 type Base struct {
 	// Name is for reports.
 	Name string
-	// Run gives the options a cluster of the old build, calls Run with them, and removes the cluster. The numbers begin with 1.
-	Run func(ctx context.Context, number int, o Options) (*reports.Run, error)
+	Run  FurtherRun
 	// Notify gets a line before each such run. It may be nil.
 	Notify func(string)
 }
 
 // confirm returns the last step of a run with a control, or nil. The options must be as the caller of Run has given them.
-func (o Options) confirm(ctx context.Context, clusters *pool) func(*reports.Log) {
-	if o.Base == nil && o.Again == nil {
+func (o Options) confirm(ctx context.Context, clusters *pool, defects []releaseDefects) func(*reports.Log) {
+	if !o.hasCatalogue(defects) {
+		defects = nil
+	}
+	if !o.hasOwnControl() && (o.Again == nil || defects == nil) {
 		return nil
 	}
 
 	return func(log *reports.Log) {
 		c := newControl(o, log)
+		c.defects = defects
 		if len(c.outcome.Suspects) == 0 {
 			return
 		}
@@ -44,15 +54,25 @@ func (o Options) confirm(ctx context.Context, clusters *pool) func(*reports.Log)
 		log.End.Confirmation = c.outcome
 
 		began := time.Now()
-		err := c.run(ctx)
-		if err == nil {
-			err = c.runAgain(ctx)
-		}
-		if err != nil {
-			c.outcome.Problem = err.Error()
+		for _, step := range []func(context.Context) error{c.run, c.runCopies, c.runAgain} {
+			if err := step(ctx); err != nil {
+				c.outcome.Problem = err.Error()
+				break
+			}
 		}
 		c.outcome.Lasted = time.Since(began)
 	}
+}
+
+// hasOwnControl reports whether the user has named an old build, a baseline or an expectations file.
+func (o Options) hasOwnControl() bool {
+	return o.Base != nil || (o.Again != nil && (o.Earlier != nil || o.Again.HasExpectations))
+}
+
+// hasCatalogue reports whether the known defects of an official release count for the cluster.
+func (o Options) hasCatalogue(defects []releaseDefects) bool {
+	hasDefects := slices.ContainsFunc(defects, func(r releaseDefects) bool { return len(r.defects) > 0 })
+	return hasDefects && !o.Defects && o.Cluster.Nodes()[0].IsRelease
 }
 
 // control runs the scenarios of the suspects on the old build, and then on the new build again.
@@ -63,10 +83,16 @@ type control struct {
 	outcome *reports.Confirmation
 	// untestable has the suspects whose checks cannot run on the old build.
 	untestable map[string]bool
+	// confirmed has the suspects that fail because their copies have shown them again.
+	confirmed map[string]bool
+	// defects are those of the tested release. seenOnBase allows the severe symptoms of the old build.
+	defects    []releaseDefects
+	seenOnBase *[]reports.Expectation
 }
 
 func newControl(o Options, log *reports.Log) control {
-	c := control{options: o, log: log, outcome: &reports.Confirmation{}, untestable: map[string]bool{}}
+	c := control{options: o, log: log, outcome: &reports.Confirmation{}, untestable: map[string]bool{}, confirmed: map[string]bool{}}
+	c.seenOnBase = new([]reports.Expectation)
 	first := reports.Suspect{Decision: reports.DecisionSevere, New: reports.Frequency{Shown: 1, Of: 1}}
 
 	switch {
@@ -76,8 +102,11 @@ func newControl(o Options, log *reports.Log) control {
 	case o.Earlier != nil:
 		first.Control = "baseline"
 		first.Old.Of = 1
-	default:
+	case o.Again.HasExpectations:
 		first.Control = "expectations"
+		first.Old.Of = 1
+	default:
+		first.Control = "catalogue"
 		first.Old.Of = 1
 	}
 
@@ -192,6 +221,8 @@ func (c control) count(failure reports.CheckResult, old *reports.Run) {
 	if !isAttempt(onOld, old) {
 		return
 	}
+
+	c.noteSymptomsOfBase(onOld)
 
 	excuses := excusesOfBase(failure, onOld, c.log.Expectations)
 	c.outcome.Excuses = append(c.outcome.Excuses, excuses...)

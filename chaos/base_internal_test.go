@@ -39,6 +39,7 @@ func TestOnlyATrustedRunOfTheOldBuildClearsAFailure(t *testing.T) {
 	} {
 		outcome := &reports.Confirmation{Suspects: []reports.Suspect{{Check: failure.ID, Decision: reports.DecisionSevere}}}
 		c := control{log: &reports.Log{End: &reports.End{Confirmation: outcome}}, outcome: outcome, untestable: map[string]bool{}}
+		c.seenOnBase = new([]reports.Expectation)
 		c.count(failure, &reports.Run{Checks: row.onOld})
 
 		g := NewWithT(t)

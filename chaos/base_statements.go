@@ -35,6 +35,7 @@ func baseStatements(run *reports.Run, log *reports.Log) (all []reports.Statement
 		case s.Decision == reports.DecisionFlaky:
 			flaky.Details = append(flaky.Details, c.ID+": "+describe(c.Observed())+"; "+s.Evidence())
 		case !outcome.HasBase, s.Decision == reports.DecisionUndecided: // the check has the counts
+		case s.Decision == reports.DecisionRare: // the verdict names it
 		case s.Decision.Clears():
 			cleared.Details = append(cleared.Details, c.ID+": "+describe(c.Observed()))
 		case s.Old.Of == 0:

@@ -2,8 +2,8 @@
 // history, and invariants evaluate that history. It all runs on the engine of the conformance suites, with their verdicts and
 // reports. An upgrade is one more fault.
 //
-// With a base, base.go runs the failed scenarios on the old build, and stores the symptoms that both builds show as excuses at the end
-// of the event log. No repetition of the new build clears a failure.
+// A run with a control has three further steps. base.go runs the failed scenarios on the old build, and stores the symptoms that both
+// builds show as excuses at the end of the event log. copies.go repeats each finding on its own. again.go repeats whole scenarios.
 package chaos
 
 import (
@@ -68,7 +68,7 @@ type Options struct {
 	Earlier *reports.Run
 	// Base, if not nil, is the old build. It clears the failures that it shows too.
 	Base *Base
-	// Again, if not nil, repeats the failures that are not severe. It is for a run with Base, Earlier or an expectations file.
+	// Again, if not nil, repeats the findings of a run with a control: Base, Earlier, an expectations file, or the catalogue.
 	Again *Again
 	// SDK is a real client library, or nil. It needs real time.
 	SDK fixtures.SDK
@@ -181,7 +181,7 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 	}
 	log, err := engine.Run(ctx, engine.Session[cluster.Cluster]{
 		Plan: plan, Environment: environment{}, Header: o.Header, Expectations: o.gate.expectations,
-		Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp, Doubt: doubt, Confirm: given.confirm(ctx, o.clusters),
+		Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp, Doubt: doubt, Confirm: given.confirm(ctx, o.clusters, o.defects),
 	})
 	if err != nil {
 		return nil, err

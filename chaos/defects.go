@@ -3,13 +3,13 @@ package chaos
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -42,7 +42,7 @@ func (o Options) knownDefects(ctx context.Context) ([]releaseDefects, error) {
 		}
 		release := releaseDefects{version: version}
 		for _, d := range defects {
-			if len(d.Chaos) > 0 && !seen[d.ID] {
+			if d.Scenario != "" && !seen[d.ID] {
 				seen[d.ID] = true
 				release.defects = append(release.defects, d)
 			}
@@ -82,7 +82,7 @@ func (o Options) versions() (all []string) {
 func (o Options) onlyShowsDefect(s scenario.Scenario) bool {
 	for _, release := range o.defects {
 		for _, d := range release.defects {
-			if s.Optional && slices.Contains(d.Chaos, requirements.Symptom{Scenario: s.Name}) {
+			if s.Optional && len(d.Chaos) == 0 && d.Scenario == s.Name {
 				return true
 			}
 		}
@@ -105,10 +105,8 @@ func (o Options) excuses(plan reports.Plan) (known []reports.Expectation, statem
 				if c.code != "" && !isAskedFor {
 					excuse := d.Excuse(release.version, c.id)
 					excuse.Code = c.code
-					if strings.HasPrefix(c.id, "chaos."+invariant.ReadBack+".") {
-						excuse.Symptom.Code = c.code // one check shows many defects, and a known defect must not excuse the others
-					}
-					if !d.PresumedFixed { // otherwise the reason has the remedy
+					excuse.Symptom.Code = c.code // one check shows many defects, and a known defect must not excuse the others
+					if !d.PresumedFixed {        // otherwise the reason has the remedy
 						excuse.Reason += " " + d.Remedy()
 					}
 					if d.Workaround != "" {
@@ -132,13 +130,15 @@ func checksShowing(d requirements.KnownDefect, plan reports.Plan) (all []failure
 		if !c.Applies || c.NotRun != "" && c.NotRun != engine.NotDefects {
 			continue
 		}
+		if len(d.Chaos) == 0 && d.Scenario == c.Area {
+			all = append(all, failure{id: c.ID})
+		}
 		for _, s := range d.Chaos {
 			inScenario := s.Scenario == "" || s.Scenario == c.Area
-			ofInvariant := s.Invariant == "" || "chaos."+s.Invariant == c.Requirement
-			if inScenario && ofInvariant {
+			if inScenario && "chaos."+s.Invariant == c.Requirement {
 				all = append(all, failure{c.ID, s.Code})
 			}
 		}
 	}
-	return all
+	return lists.Unique(all)
 }

@@ -105,11 +105,12 @@ func TestTheCatalogueNamesOnlyWhatExists(t *testing.T) {
 	areas, err := requirements.Load()
 	g.Expect(err).To(Succeed())
 	for _, d := range requirements.Defects(areas) {
+		if d.Scenario != "" {
+			g.Expect(scenario.Shipped()).To(ContainElement(HaveField("Name", d.Scenario)), d.ID)
+		}
+
 		for _, s := range d.Chaos {
-			if s.Invariant != "" {
-				g.Expect(invariant.All()).To(ContainElement(HaveField("Name", s.Invariant)), d.ID)
-				g.Expect(invariant.Causes()).To(ContainElement(s.Code), "%s: another code could hide a violation", d.ID)
-			}
+			g.Expect(invariant.All()).To(ContainElement(HaveField("Name", s.Invariant)), d.ID)
 			if s.Scenario != "" {
 				g.Expect(scenario.Shipped()).To(ContainElement(HaveField("Name", s.Scenario)), d.ID)
 			}

@@ -47,7 +47,7 @@ func (r *runner) readBack() *workload.ReadBack {
 	limits := invariant.LimitsOf(r.line())
 	return &workload.ReadBack{
 		MayDamage: isStarted || getsFaults, MovesNodes: scenario.Has(r.scenario.Steps, cluster.NewAddress),
-		Replication: limits.Replication, Recovery: limits.Recovery, Snapshot: firstSnapshot(r.scenario.Steps),
+		Replication: limits.Replication, Recovery: limits.Recovery, Snapshot: firstSnapshot(r.scenario.Steps), Copies: r.scenario.Copies,
 	}
 }
 
@@ -58,7 +58,7 @@ func (r *runner) awaitLoadOfNewCluster(ctx context.Context) {
 
 	first := r.Cluster.Nodes()[0]
 	mayLoad := r.size() > 1 && !first.IsReferenceNode && !first.IsReferenceProcess
-	if r.isNewCluster && mayLoad {
+	if r.mayBeNew && mayLoad {
 		workload.Sleep(ctx, retryOfLoad)
 	}
 }

@@ -57,7 +57,7 @@ func TestKnownFailuresOfAReleaseWithoutTheReadBackStillPass(t *testing.T) {
 	servers.Defect = omitting(behaviour.StoredSwitches)
 	run := simulate(t, servers, shipped(t, "kill-all"), withReadBack, func(o *chaos.Options) { o.HasEarlierExpectations = true })
 
-	expectVerdict(t, run, invariant.ReadBack, reports.Fail, invariant.SwitchesNotLoaded)
+	expectVerdict(t, run, invariant.ReadBack, reports.Fail, "switches-not-loaded")
 	NewWithT(t).Expect(run.Exit).To(Equal(reports.ExitExpected), "%s", console(run))
 }
 
@@ -79,7 +79,7 @@ func TestAKnownDefectExcusesNoOtherDefectInTheSameReadBack(t *testing.T) {
 	simulate(t, threeNodes, shipped(t, "steady"), withReadBack, asRelease("2.5.1"), func(o *chaos.Options) { o.Sink = &expectations })
 
 	ofRelease := reports.Symptom{Code: "differs", Cause: invariant.HiddenAfterSnapshot}
-	ofOlderRelease := reports.Symptom{Code: "not-kept", Cause: invariant.SwitchesNotLoaded}
+	ofOlderRelease := reports.Symptom{Code: "not-kept", Cause: "switches-not-loaded"}
 
 	failed := reports.CheckResult{ID: "chaos.read-back.steady", Verdict: reports.Fail, Code: ofRelease.Cause}
 	failed.Symptoms = []reports.Symptom{ofRelease, ofOlderRelease}

@@ -47,6 +47,9 @@ func assemble(log *reports.Log, watcher Watcher) *reports.Run {
 		addMissingParts(run, h)
 		snapshots.add(t.Area, h)
 		if h.ReadBack != nil {
+			t.Copies = h.ReadBack.Copies()
+		}
+		if h.ReadBack != nil && t.Copies == 0 { // copies of one item are not meant to cover the API
 			coverage.Add(h.ReadBack)
 		}
 
@@ -73,6 +76,7 @@ func assemble(log *reports.Log, watcher Watcher) *reports.Run {
 		run.Statements = append(run.Statements, notCovered(&coverage, run.Seed)...)
 		run.Statements = append(run.Statements, missingPartsStatements(run)...)
 		run.Statements = append(run.Statements, baseStatements(run, log)...)
+		run.Statements = append(run.Statements, copiesStatements(run)...)
 		run.Statements = append(run.Statements, snapshots.statements()...)
 		run.Statements = append(run.Statements, knownFailuresMet(run)...)
 		run.Statements = append(run.Statements, overload(run)...)

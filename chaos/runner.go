@@ -48,8 +48,8 @@ type runner struct {
 
 	// canReplace is true if the scenario gets another cluster after a failed start.
 	canReplace bool
-	// isNewCluster is true if the run has started the cluster for this scenario.
-	isNewCluster bool
+	// mayBeNew is true for the first scenario on a cluster. A pipeline often starts the servers of --target just before the run.
+	mayBeNew bool
 	// began is when the scenario got its cluster.
 	began time.Time
 	// notPrepared is why the cluster has failed before the first fault, or nil.

@@ -126,7 +126,8 @@ func (r *runner) obstacleToSnapshots() string {
 	// Source: nacos 1.4.8 NamingSnapshotOperation.onSnapshotLoad; not measured.
 	isThisByDefault := func(s scenario.Scenario) bool { return s.Name == r.scenario.Name && !s.Optional }
 	first := r.Cluster.Nodes()[0]
-	if first.IsRelease && release.Is1x(first.Version) && slices.ContainsFunc(scenario.Shipped(), isThisByDefault) {
+	isDefault := r.scenario.Copies != nil || slices.ContainsFunc(scenario.Shipped(), isThisByDefault) // copies repeat such a scenario
+	if first.IsRelease && release.Is1x(first.Version) && isDefault {
 		return "the default scenarios ask Nacos 1.x for none"
 	}
 	return ""

@@ -77,7 +77,7 @@ func TestAWrongSnapshotFailsTheDefaultScenarios(t *testing.T) {
 	}
 
 	// In some runs, the outdated node stores a health result for a removed instance, which brings that instance back at all nodes.
-	keptOrBack := invariant.RemovalNotLoaded + " " + invariant.Resurrected
+	keptOrBack := "removal-not-loaded " + invariant.Resurrected
 	always := mutant{
 		"pause", "persistent-instances", keptOrBack, behaviour.Mutation{SnapshotKeepsRemoved: behaviour.StoredPersistentInstances},
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -51,6 +52,9 @@ func (o Options) suite(s scenario.Scenario) engine.Suite[cluster.Cluster] {
 		obstacle = err.Error()
 	}
 	checks := checksOf(s.Name, o.line(), obstacle)
+	if s.Copies != nil {
+		checks = lists.Filter(checks, func(c engine.Check) bool { return c.Requirement == readBackRequirement })
+	}
 	if isUpgrade(s) {
 		checks = append(upgradeChecks(o.Watcher, obstacle), checks...)
 	}

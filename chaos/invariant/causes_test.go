@@ -5,6 +5,7 @@ import (
 
 	. "github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -175,17 +176,17 @@ func TestACauseHidesNoOtherViolation(t *testing.T) {
 		}, invariant.NotForwarded, "lost"},
 		"another client is refused for another reason": {"availability", PersistentInstances, ephemeralAfterRestart, func(s script) {
 			s.isRefused("other writer", "no leader")
-		}, invariant.BecameEphemeral, string(Unavailable)},
+		}, "became-ephemeral", string(Unavailable)},
 		"a notification is lost with its node, and then an item": {"configurations", Configurations, itemOfStoppedNode, func(s script) {
 			s.shows(0, 2, 2, "a")
 			s.shows(0, 101, 101, Absent)
 		}, invariant.NotNotified, invariant.Lost},
 		"a second node lacks a configuration": {"configurations", Configurations, hiddenAtOneNode, func(s script) {
 			s.shows(2, 101, 101, Absent)
-		}, invariant.HiddenAfterStart, invariant.Lost},
+		}, "hidden-after-start", invariant.Lost},
 		"a node that has kept its data lacks the metadata too": {"metadata", Metadata, hiddenAtErasedNode, func(s script) {
 			s.shows(1, 101, 101, Absent)
-		}, invariant.HiddenAfterErase, invariant.Lost},
+		}, "hidden-after-erase", invariant.Lost},
 		"a node without a snapshot hides the update too": {"metadata", Metadata, hiddenAfterSnapshot, func(s script) {
 			s.listsWithoutUpdate(1, 21, 70)
 			s.shows(1, 71, 71, "a")
@@ -196,7 +197,7 @@ func TestACauseHidesNoOtherViolation(t *testing.T) {
 		"the erased node knows the service, and loses a later write": {"persistent-instances", PersistentInstances, forgottenService, func(s script) {
 			s.shows(2, 131, 131, "b")
 			s.shows(2, 132, 160, Absent)
-		}, invariant.HiddenAfterErase, invariant.Lost},
+		}, "hidden-after-erase", invariant.Lost},
 		"a second read misses the configuration": {"configurations", Configurations, missedOnceOverV3, func(s script) {
 			s.missesOverV3(101)
 		}, invariant.MissingDuringChange, "missing"},
@@ -206,7 +207,7 @@ func TestACauseHidesNoOtherViolation(t *testing.T) {
 		}, invariant.MissingDuringChange, "missing"},
 		"an instance turns unhealthy long after a start": {"persistent-health", Health, uncheckedAfterStart, func(s script) {
 			s.shows(1, 200, 200, Unhealthy)
-		}, invariant.UnhealthyAfterStart, string(NotHealthy)},
+		}, "unhealthy-after-start", string(NotHealthy)},
 		"an empty list at a node that kept running": {"no-empty-list", GRPCInstances, emptyAfterRestart, func(s script) {
 			s.showsNothing(1, 25)
 		}, invariant.EmptyAfterStart, "empty"},
@@ -230,5 +231,20 @@ func TestACauseHidesNoOtherViolation(t *testing.T) {
 func TestAGapOfAConnectedInstanceIsNoHandover(t *testing.T) {
 	if result := named("no-gaps").Check(historyOf(t, GRPCInstances, gapAfterPartition), invariant.LimitsOf("2.5")); result.Code != "missing" {
 		t.Errorf("expected the code missing, found %+v", result)
+	}
+}
+
+func TestAShortGapLongAfterTheStartOfAFaultIsSevere(t *testing.T) {
+	h := historyOf(t, GRPCInstances, func(s script) {
+		s.set(1, "a")
+		s.fault(cluster.Kill, 30, 260, "killed", 2)
+		s.shows(1, 2, 99, "a")
+		s.shows(1, 100, 100, Absent)
+		s.shows(1, 101, 300, "a")
+	})
+
+	result := named("live-instances").Check(h, invariant.LimitsOf("2.5"))
+	if result.Verdict != reports.Fail || decision.SeverityOf("chaos.live-instances.long-outage", result.Symptoms...) != decision.Loss {
+		t.Errorf("expected a severe failure, found %+v", result)
 	}
 }

@@ -28,6 +28,8 @@ type Result struct {
 type examination struct {
 	*history.History
 	Limits
+	// name and kinds are those of the invariant.
+	name  string
 	kinds []history.Kind
 	// findings has all findings of the read-back, because the cause of one finding can depend on the others.
 	findings []readback.Finding
@@ -48,7 +50,7 @@ func (i Invariant) Check(h *history.History, l Limits) Result {
 }
 
 func (i Invariant) checkRecorded(h *history.History, l Limits) Result {
-	e := examination{History: h, Limits: l, kinds: i.Kinds}
+	e := examination{History: h, Limits: l, name: i.Name, kinds: i.Kinds}
 	if h.NotPrepared != "" {
 		reason := h.NotPrepared + "; this proves nothing, because " + Overload(h)
 		return Result{Verdict: reports.Inconclusive, Code: busy, Reason: reason, Obstacle: reports.ObstacleOverload}
@@ -60,7 +62,7 @@ func (i Invariant) checkRecorded(h *history.History, l Limits) Result {
 		return Result{Verdict: reports.Inapplicable, Code: noData, Reason: "the scenario has no such data on this server"}
 	}
 	// A violation counts even if a fault did not work, or if some data could not be read.
-	if result := i.find(e); result != nil {
+	if result := i.findWithCauses(e); result != nil {
 		if i.forbids != nil {
 			result.Symptoms = append(i.symptoms(e), result.Symptoms...)
 		}

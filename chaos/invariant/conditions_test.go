@@ -116,71 +116,94 @@ func finds(find func(examination) *Result) filter {
 	return func(e examination, _ history.Anomaly) bool { return find(e) != nil }
 }
 
+// hasCause reports whether a rule of the catalogue gives an anomaly a reason code.
+func hasCause(invariant, code string) filter {
+	return func(e examination, a history.Anomaly) bool {
+		e.name = invariant
+		return slices.Contains(e.explainAnomaly(a).codes, code)
+	}
+}
+
+var isHiddenAfterStart = hasCause("configurations", "hidden-after-start")
+
+// of changes the kind of all data.
+func of(kind history.Kind) edit {
+	return func(x *example) {
+		for _, each := range append([]history.Entry{x.write, x.read}, x.others...) {
+			each.Kind = kind
+		}
+	}
+}
+
 // conditions hold in the example with the edits given, and with each edit of still. Each edit of not ends them.
 var conditions = map[string]struct {
 	holds             filter
 	given, still, not []edit
 }{
 	NotForwarded: {
-		holds: isNotForwarded, given: []edit{symptom(history.Stale)},
+		holds: hasCause("any-node", NotForwarded), given: []edit{symptom(history.Stale)},
 		still: []edit{both(writeTo(2), otherKey), both(writeTo(2), otherSubject)},
 		not:   []edit{writeTo(2), showsOldValue, symptom(history.Missing)},
 	},
 	HandoverGap: {
-		holds: isHandoverGap,
+		holds: hasCause("no-gaps", HandoverGap),
 		still: []edit{readAt(10), readAt(50), fault(cluster.Partition), fault(cluster.Remove)},
 		not:   []edit{readAt(9), readAt(51), lasting, fault(cluster.Delay), readOf(history.GRPCInstances)},
 	},
 	CopyNotRepaired: {
-		holds: isCopyNotRepaired, given: []edit{lasting, fault(cluster.Partition)},
+		holds: hasCause("live-instances", CopyNotRepaired), given: []edit{lasting, fault(cluster.Partition)},
 		still: []edit{readAt(10), readAt(50), fault(cluster.Pause), fault(cluster.Remove), symptom(history.NotHealthy)},
 		not:   []edit{readAt(9), readAt(51), temporary, fault(cluster.Kill), symptom(history.Stale), readOf(history.GRPCInstances), nobodyShowsIt},
 	},
-	BecameEphemeral: {
-		holds: hasBecomeEphemeral, given: []edit{readAt(90), readOf(history.PersistentInstances), answer("is ephemeral service")},
+	"became-ephemeral": {
+		holds: hasCause("availability", "became-ephemeral"), given: []edit{readAt(90), readFails, readOf(history.PersistentInstances), answer("is ephemeral service")},
 		not: []edit{readAt(30), readOf(history.Metadata), answer("no leader"), fault(cluster.Delay), faultAt(91)},
 	},
-	UnhealthyAfterStart: {
-		holds: isUnhealthyAfterStart, given: []edit{symptom(history.NotHealthy), written(history.Unchecked)},
+	"unhealthy-after-start": {
+		holds: hasCause("persistent-health", "unhealthy-after-start"), given: []edit{of(history.Health), symptom(history.NotHealthy), written(history.Unchecked)},
 		still: []edit{readAt(20), readAt(50)},
 		not:   []edit{readAt(19), readAt(51), fault(cluster.Pause), written(history.Healthy), symptom(history.Stale)},
 	},
 	NotNotified: {
-		holds: isNotNotified, given: []edit{symptom(history.Stale), faultOn(0, 2), slowInjection},
+		holds: hasCause("configurations", NotNotified), given: []edit{of(history.Configurations), symptom(history.Stale), faultOn(0, 2), slowInjection},
 		still: []edit{writeAt(11), faultAt(125)},
 		not:   []edit{writeAt(12), faultAt(126), writeTo(1), writeTo(2), fault(cluster.Pause), symptom(history.Missing), nobodyShowsIt},
 	},
-	HiddenAfterStart: {
-		holds: isHiddenAfterStart, given: []edit{faultOn(0, 1, 2), slowInjection},
+	"hidden-after-start": {
+		holds: isHiddenAfterStart, given: []edit{of(history.Configurations), faultOn(0, 1, 2), slowInjection},
 		still: []edit{writeAt(11), readAt(10)},
 		not:   []edit{writeAt(12), readAt(9), faultOn(1, 2), fault(cluster.Pause), showsOldValue, secondLacksIt},
 	},
-	HiddenAfterErase: {
-		holds: isHiddenAfterErase, given: []edit{fault(cluster.Erase), showsOtherItem},
+	"hidden-after-erase": {
+		holds: hasCause("persistent-instances", "hidden-after-erase"), given: []edit{of(history.PersistentInstances), fault(cluster.Erase), showsOtherItem},
 		still: []edit{writeAt(10), readAt(50)},
 		not:   []edit{writeAt(11), readAt(9), readAt(51), faultOn(1), fault(cluster.Kill), showsOldValue, secondLacksIt},
 	},
 	HiddenAfterSnapshot: {
-		holds: isHiddenAfterSnapshot, given: []edit{snapshotAt(2, 10, "group"), answer("/instance/list key")},
+		holds: hasCause("metadata", HiddenAfterSnapshot), given: []edit{of(history.Metadata), snapshotAt(2, 10, "group"), answer("/instance/list key")},
 		still: []edit{writeAt(10), readAt(10), readAt(50), fault(cluster.Stop)},
 		not: []edit{
 			writeAt(11), readAt(9), readAt(51), lasting, symptom(history.Stale), faultOn(1), fault(cluster.Pause), fault(cluster.Erase),
 			snapshotAt(1, 10, "group"), snapshotAt(2, 11, "group"), snapshotAt(2, 10), answer("/instance/list"), answer("/ns/service key"),
 		},
 	},
-	RemovalNotLoaded: {
-		holds: isRemovalNotLoaded,
-		given: []edit{symptom(history.NotRemoved), snapshotAt(0, 15, "group")},
+	"removal-not-loaded": {
+		holds: hasCause("persistent-instances", "removal-not-loaded"),
+		given: []edit{of(history.PersistentInstances), symptom(history.NotRemoved), snapshotAt(0, 15, "group")},
 		still: []edit{writeAt(20), both(faultAt(20), snapshotAt(0, 25, "group"))},
 		not:   []edit{writeAt(21), both(faultAt(21), snapshotAt(0, 25, "group")), snapshotAt(0, 10, "group"), symptom(history.Stale), secondLacksIt},
 	},
+	"copy-expired": {
+		holds: hasCause("live-instances", "copy-expired"), given: []edit{readAt(185), func(x *example) { x.anomaly.Until = 195 * time.Second }},
+		not: []edit{writeAt(6), func(x *example) { x.anomaly.Until += time.Second }, lasting, symptom(history.NotHealthy), of(history.Metadata)},
+	},
 	"a forgotten service": {
-		holds: isHiddenAfterErase, given: []edit{fault(cluster.Erase), writeAt(11)},
+		holds: hasCause("persistent-instances", "hidden-after-erase"), given: []edit{fault(cluster.Erase), writeAt(11)},
 		still: []edit{readAt(10), both(showsOtherItem, readAt(19))},
 		not:   []edit{readAt(9), both(showsOtherItem, readAt(20)), faultOn(1), fault(cluster.Kill), secondLacksIt},
 	},
 	MissingDuringChange: {
-		holds: isMissingDuringChange, given: []edit{answer("/v3/client/cs/config")},
+		holds: hasCause("configurations", MissingDuringChange), given: []edit{answer("/v3/client/cs/config")},
 		still: []edit{readAt(5), readAt(65)},
 		not:   []edit{readAt(4), readAt(66), lasting, readFails, showsOldValue, answer("/v1/cs/configs"), otherKey, otherSubject},
 	},
@@ -320,7 +343,12 @@ func TestAViolationHasOneSymptomUnlessAnOverloadExplainsIt(t *testing.T) {
 	} {
 		e, _ := exampleWith(readAt(90), c.edit)
 		e.Lateness.Share = c.overload
-		if found := keepsDurableData().symptoms(e); !slices.Equal(found, c.symptoms) {
+
+		found := keepsDurableData().symptoms(e)
+		for i := range found {
+			found[i].Details = nil
+		}
+		if !slices.Equal(found, c.symptoms) {
 			t.Errorf("expected %+v, found %+v", c.symptoms, found)
 		}
 	}
@@ -393,6 +421,7 @@ func TestANodeThatRestartsAloneHidesAConfigurationOnlyIfItHasCaughtUp(t *testing
 func TestAnErasedNodeHidesAConfigurationIfItHasOldAndNewData(t *testing.T) {
 	e, a := exampleWithOtherWrite(15, map[string]string{"other": "b", "old": "c"}, fault(cluster.Erase))
 	e.Writes = append(e.Writes, entry(reports.KindRequest, 1, history.Operation{Key: "old", Value: "c"}))
+	e.Writes[len(e.Writes)-1].Kind = history.Configurations
 
 	NewWithT(t).Expect(isHiddenAfterStart(e, a)).To(BeTrue())
 }
@@ -402,6 +431,9 @@ func exampleWithOtherWrite(second time.Duration, shown map[string]string, edits 
 	e, a := exampleWith(edits...)
 	e.Writes = append(e.Writes, entry(reports.KindRequest, second, history.Operation{Key: "other", Value: "b"}))
 	e.Reads = slices.Insert(e.Reads, 0, entry(reports.KindSample, 25, history.Operation{Node: 2, Items: shown}))
+	for _, each := range slices.Concat(e.Writes, e.Reads) {
+		each.Kind = history.Configurations
+	}
 
 	return e, a
 }

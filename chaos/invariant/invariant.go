@@ -3,6 +3,9 @@
 // Each invariant is a row in invariant.go, and has a mutant in chaos/mutants_test.go. During is the one table of what must work during
 // each fault; a new call there needs its defect in chaos/generated_test.go. A part of the workload has its name in fixtures/parts.go,
 // and its invariants in parts.go.
+//
+// Each violation gets a reports.Signature (signature*.go). A known defect is a rule over those signatures in the catalogue, so it needs
+// code only for a circumstance that no word names yet.
 package invariant
 
 import (
@@ -37,7 +40,6 @@ type rule struct {
 	keepsData bool
 	// forbids is nil for a rule that is not about anomalies.
 	forbids prohibition
-	causes  []cause
 }
 
 func always(find func(examination) *Result) rule { return rule{find: find} }
@@ -94,7 +96,7 @@ func All() []Invariant {
 			Name: "live-instances", Level: reports.Must, Tier: "core",
 			Description: "Every node lists each live instance as healthy.",
 			Violation:   "A node does not list a live instance as healthy",
-			Kinds:       ephemeral, rule: beyondLimits(absent).explaining(CopyNotRepaired, isCopyNotRepaired),
+			Kinds:       ephemeral, rule: beyondLimits(absent),
 		},
 		{
 			Name: "dead-instances", Level: reports.Must, Tier: "core",
@@ -131,31 +133,28 @@ func All() []Invariant {
 			Description: "Every node has all acknowledged writes of persistent instances.",
 			Violation:   "A node lacks an acknowledged write of a persistent instance",
 			Kinds:       only(history.PersistentInstances),
-			rule:        keepsDurableData().explaining(HiddenAfterErase, isHiddenAfterErase).explaining(RemovalNotLoaded, isRemovalNotLoaded),
+			rule:        keepsDurableData(),
 		},
 		{
 			Name: "persistent-health", Level: reports.Must, Tier: "complete",
 			Description: "Persistent instances stay persistent, and are healthy exactly while they answer their checks or have none.",
 			Violation:   "A node lists a persistent instance with the wrong health or kind",
 			Kinds:       only(history.Health),
-			rule:        beyondLimits(wrongCheck).afterRule(never(changedWithoutCheck)).explaining(UnhealthyAfterStart, isUnhealthyAfterStart),
+			rule:        beyondLimits(wrongCheck).afterRule(never(changedWithoutCheck)),
 		},
 		{
 			Name: "configurations", Level: reports.Must, Tier: "core",
 			Description: "Every node has all acknowledged writes of configurations.",
 			Violation:   "A node lacks an acknowledged write of a configuration",
 			Kinds:       only(history.Configurations),
-			rule: keepsDurableData().
-				explaining(NotNotified, isNotNotified).
-				explaining(HiddenAfterStart, isHiddenAfterStart).
-				explaining(MissingDuringChange, isMissingDuringChange),
+			rule:        keepsDurableData(),
 		},
 		{
 			Name: "metadata", Level: reports.Must, Tier: "core",
 			Description: "Every node keeps what operators have set for services and instances.",
 			Violation:   "A node loses what operators have set for services or instances",
 			Kinds:       only(history.Metadata),
-			rule:        keepsDurableData().explaining(HiddenAfterErase, isHiddenAfterErase).explaining(HiddenAfterSnapshot, isHiddenAfterSnapshot),
+			rule:        keepsDurableData(),
 		},
 		{
 			Name: "namespaces", Level: reports.Must, Tier: "core",
@@ -216,7 +215,7 @@ func All() []Invariant {
 			Description: "Reads and writes of clients succeed at every running node.",
 			Violation:   "Requests of clients fail at a node that should be running",
 			Kinds:       slices.Concat(ofClients, []history.Kind{history.Locks, history.Requests, history.Metadata, history.Namespaces, history.Accounts}),
-			rule:        beyondLimits(failingClient).explaining(BecameEphemeral, hasBecomeEphemeral).withoutDeadlocks(),
+			rule:        beyondLimits(failingClient).withoutDeadlocks(),
 		},
 		{
 			Name: ReadBack, Level: reports.Must, Tier: "complete",
@@ -229,13 +228,13 @@ func All() []Invariant {
 			Description: "A live instance is never missing or unhealthy, not even for a moment.",
 			Violation:   "A live instance is missing or unhealthy for a moment",
 			Kinds:       ephemeral,
-			rule:        never(gap).explaining(HandoverGap, isHandoverGap).explaining(CopyNotRepaired, isCopyNotRepaired),
+			rule:        never(gap),
 		},
 		{
 			Name: "any-node", Level: reports.Should, Tier: "strict",
 			Description: "Every node gets an instance that any node has accepted over v2 or v3.",
 			Violation:   "An instance that was registered over v2 or v3 does not reach every node",
-			Kinds:       only(history.AnyNodeInstances), rule: beyondLimits(absent).explaining(NotForwarded, isNotForwarded),
+			Kinds:       only(history.AnyNodeInstances), rule: beyondLimits(absent),
 		},
 		{
 			Name: "open-apis", Level: reports.Should, Tier: "strict",

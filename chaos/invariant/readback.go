@@ -62,6 +62,9 @@ func (e examination) unseenInReadBack(result readback.Result) *Result {
 	if result.Unanswered != nil {
 		return unreadResult(history.Entry{Operation: &history.Operation{Node: result.UnansweredAt}, Answer: result.Unanswered})
 	}
+	if result.HasNoItems {
+		return notExercised("the cluster cannot get the item under copies: its release lacks that case, or the run may not send it")
+	}
 	if !result.HasComparedWrites {
 		return notExercised("no answers of the nodes could be compared")
 	}
@@ -94,11 +97,10 @@ func notExercised(reason string) *Result {
 func (e examination) conditions() readback.Conditions {
 	c := readback.Conditions{Replication: e.Replication}
 
-	// The clients of the read-back have connections of their own, which no fault breaks.
-	faults := slices.DeleteFunc(slices.Clone(e.Faults), func(f history.Fault) bool { return f.Kind.OfClients() })
+	faults := e.faultsOfReadBack()
 	c.IsUndisturbed = func(from, to time.Duration) bool {
 		return !slices.ContainsFunc(faults, func(f history.Fault) bool {
-			return f.Start <= to-e.Offset && from-e.Offset <= f.End+Backoff(f.Kind, f.Undone)+e.Recovery
+			return f.Start <= to-e.Offset && from-e.Offset <= e.recoveredAt(f)
 		})
 	}
 
@@ -130,7 +132,13 @@ func (e examination) describeFindings(findings []readback.Finding) Result {
 		}
 		return rank
 	}
-	slices.SortStableFunc(findings, func(a, b readback.Finding) int { return cmp.Compare(rank(a), rank(b)) })
+
+	ranked := make([][]readback.Finding, 4)
+	for _, f := range findings {
+		at := rank(f)
+		ranked[at] = append(ranked[at], f)
+	}
+	findings = slices.Concat(ranked...)
 
 	first := findings[0]
 	result := Result{Verdict: reports.Fail, Code: cmp.Or(e.causeOfFinding(first), first.Code), Evidence: first.Evidence}
@@ -174,23 +182,34 @@ func (e examination) symptomsOf(findings []readback.Finding) (all []reports.Symp
 		symptom := e.symptomOf(alike[0])
 		symptom.Example = e.describeFinding(alike[0])
 		symptom.IsLasting = slices.ContainsFunc(alike, func(f readback.Finding) bool { return f.IsLasting })
+
+		symptom.Details = &reports.SymptomDetails{}
+		for _, f := range alike {
+			addViolation(symptom.Details, e.violationOf(f))
+		}
 		all = append(all, symptom)
 	}
 	return all
 }
+
+func (e examination) violationOf(f readback.Finding) reports.Violation {
+	s := e.explainFinding(f).signature
+	v := reports.Violation{Signature: s, Example: e.describeFinding(f), Items: []int{f.Item.Number}, Recipe: f.Item.Recipe, ServerError: e.serverError(s)}
+	if v.Recipe.State != "" {
+		v.Recipe.Read, _, _ = strings.Cut(f.Read, " ")
+	}
+	return v
+}
+
+// causeOfFinding returns the reason code of the first known defect that explains a finding, or "".
+func (e examination) causeOfFinding(f readback.Finding) string { return e.explainFinding(f).cause() }
 
 // symptomOf returns what an excuse for a finding must name.
 //
 // Many writes have the same read, so a known failure of one write would cover all others if the symptom had only that read. The write
 // is left out if the finding has a known cause, or if the seed has chosen the write: a later run would then show another symptom.
 func (e examination) symptomOf(f readback.Finding) reports.Symptom {
-	s := reports.Symptom{Code: f.Code, Property: readback.OperationOf(f.Read)}
-
-	causes := e.causesOfFinding(f)
-	if len(causes) > 0 {
-		s.Cause = causes[0]
-		s.OtherCauses = strings.Join(causes[1:], " ")
-	}
+	s := e.explainFinding(f).addTo(reports.Symptom{Code: f.Code, Property: readback.OperationOf(f.Read)})
 
 	s.Case = "durable data of the area " + f.Item.Area
 	if f.Item.IsEphemeral {

@@ -24,11 +24,14 @@ const logOffset = 1000 * time.Second
 // findingEdit changes one detail of a finding, or of its history. Times are seconds of the history.
 type findingEdit func(*examination, *readback.Finding)
 
-// findingWith returns a finding in the small example: node 0 takes a write at 5 s, node 2 is killed from 10 s to 20 s, and differs from 30 s.
+// findingWith returns a finding in the small example: node 0 takes a write at 5 s, node 2 is killed from 10 s to 20 s, and lacks the
+// data from 30 s.
 func findingWith(edits ...findingEdit) (examination, readback.Finding) {
 	e, _ := exampleWith()
 	e.Offset = logOffset
 	f := readback.Finding{Code: readback.Differs, Node: 2, Suspects: []int{2}, From: logOffset + 30*time.Second, WrittenAt: logOffset + 5*time.Second}
+	f.Write = "create-service.v1"
+	f.Wrong = []string{reports.WrongMissing}
 
 	for _, each := range edits {
 		each(&e, &f)
@@ -61,10 +64,34 @@ func afterWrites(operations ...string) findingEdit {
 func differingIn(paths ...string) findingEdit {
 	return inFinding(func(f *readback.Finding) {
 		f.Differences = nil
+		f.Wrong = nil
 		for _, path := range paths {
 			f.Differences = append(f.Differences, compare.Difference{Kind: compare.OtherValue, Path: path})
+			f.Wrong = append(f.Wrong, compare.PropertyOf(path))
+		}
+
+		if len(paths) == 0 {
+			f.Wrong = []string{reports.WrongMissing}
 		}
 	})
+}
+
+func wrongAs(ways ...string) findingEdit {
+	return inFinding(func(f *readback.Finding) { f.Wrong = ways })
+}
+
+func atNodeCount(count int) findingEdit {
+	return inFinding(func(f *readback.Finding) { f.WrongNodes = count })
+}
+
+func forGood(_ *examination, f *readback.Finding) { f.IsForGood = true }
+
+func together(edits ...findingEdit) findingEdit {
+	return func(e *examination, f *readback.Finding) {
+		for _, each := range edits {
+			each(e, f)
+		}
+	}
 }
 
 func writtenAt(second time.Duration) findingEdit {
@@ -91,7 +118,7 @@ func changedLater(created time.Duration, differences ...string) findingEdit {
 // notShownAt is for a write that node 2 has acknowledged, and does not show.
 func notShownAt(second time.Duration, operation string) findingEdit {
 	return func(e *examination, f *readback.Finding) {
-		f.Code = readback.NotShown
+		withCode(readback.NotShown)(e, f)
 		f.Writer = 2
 		writtenAt(second)(e, f)
 		afterWrites(operation)(e, f)
@@ -111,10 +138,6 @@ func withEarlierLoss(seconds time.Duration) findingEdit {
 func besideHiddenConfiguration(e *examination, _ *readback.Finding) {
 	*e, _ = exampleWithOtherWrite(15, map[string]string{"other": "b"})
 	e.Offset = logOffset
-
-	for _, each := range slices.Concat(e.Writes, e.Reads) {
-		each.Kind = history.Configurations
-	}
 }
 
 // loading is for a node 2 that shows which snapshots it has loaded.
@@ -138,7 +161,14 @@ func wrongFrom(second time.Duration) findingEdit {
 	return inFinding(func(f *readback.Finding) { f.From = logOffset + second*time.Second })
 }
 
-func withCode(code string) findingEdit { return inFinding(func(f *readback.Finding) { f.Code = code }) }
+func withCode(code string) findingEdit {
+	return inFinding(func(f *readback.Finding) {
+		f.Code = code
+		if code == readback.NotShown {
+			f.Wrong = []string{reports.WrongNotShown}
+		}
+	})
+}
 
 func ofItem(it readback.Item) findingEdit {
 	return inFinding(func(f *readback.Finding) {
@@ -153,37 +183,46 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 	ownSnapshot := inHistory(snapshotAt(2, 10, "group"))
 	missedSnapshot := inHistory(snapshotAt(0, 15, "group"))
 	noSnapshot := inHistory()
-	persistent := ofItem(readback.Item{IsPersistent: true})
-	ephemeral := ofItem(readback.Item{IsEphemeral: true})
+	persistent := ofItem(readback.Item{Area: operations.NamingArea, IsPersistent: true})
+	ephemeral := ofItem(readback.Item{Area: operations.NamingArea, IsEphemeral: true})
+	service := ofItem(readback.Item{Area: operations.NamingArea})
+	config := ofItem(readback.Item{Area: operations.ConfigArea})
+	extra := wrongAs(reports.WrongExtra)
 	anyItem := ofItem(readback.Item{})
-	inEntries := inFinding(func(f *readback.Finding) { f.Differences = []compare.Difference{{Kind: compare.OtherEntries}} })
+	inEntries := wrongAs(reports.WrongMissing)
 
 	for code, c := range map[string]struct{ given, still, not edits }{
-		SwitchesNotLoaded: {
-			given: edits{ownSnapshot, byRead("get-switches")},
+		"switches-not-loaded": {
+			given: edits{ownSnapshot, byRead("get-switches"), differingIn("pushPythonVersion")},
 			still: edits{missedSnapshot, wrongFrom(10), writtenAt(50)},
 			not:   edits{noSnapshot, byRead("get-service"), wrongFrom(9), writtenAt(51), inFinding(func(f *readback.Finding) { f.Suspects = []int{1} })},
 		},
-		ExpiredEarly: {
-			given: edits{ownSnapshot, withCode(readback.NotKept), inFinding(func(f *readback.Finding) { f.MayExpire = true })},
+		"switch-not-applied": {
+			given: edits{byRead("get-switches"), notShownAt(5, "set-switch")},
+			not:   edits{byRead("get-service"), together(withCode(readback.NotKept), differingIn("pushPythonVersion"))},
+		},
+		"expired-early": {
+			given: edits{ownSnapshot, service, withCode(readback.NotKept), inFinding(func(f *readback.Finding) { f.MayExpire = true })},
 			not:   edits{missedSnapshot, withCode(readback.Differs), differingIn("protectThreshold"), inFinding(func(f *readback.Finding) { f.MayExpire = false })},
 		},
-		BatchNotCopied: {
-			given: edits{afterWrites("register", "register-batch")},
-			not:   edits{afterWrites("register"), afterWrites("register-batch"), afterWrites("register-batch", "register")},
+		"batch-not-copied": {
+			given: edits{afterWrites("register", "register-batch"), ephemeral},
+			still: edits{together(atNodeCount(2), wrongAs(reports.WrongMissing, reports.WrongExtra))},
+			not: edits{atNodeCount(3), withCode(readback.NotKept), withCode(readback.NotShown), differingIn("weight"),
+				afterWrites("register"), afterWrites("register-batch"), afterWrites("register-batch", "register")},
 		},
-		ClusterMetadataNotCopied: {
+		"cluster-metadata-not-copied": {
 			given: edits{byRead("get-service"), afterWrites("update-cluster"), differingIn("clusters[a].metadata")},
 			not: edits{
 				byRead("list-instances"), afterWrites("update-service"), differingIn(), differingIn("metadata"), differingIn("service.metadata"),
-				differingIn("clusters[a].metadata", "clusters[a].name"), inFinding(func(f *readback.Finding) { f.Differences[0].Kind = compare.OtherEntries }),
+				differingIn("clusters[a].metadata", "clusters[a].name"), inEntries,
 			},
 		},
-		LostAfterReconnection: {
-			given: edits{afterWrites("register", "update", "register"), ofItem(readback.Item{HasNewConnection: true}), differingIn("weight")},
+		"lost-after-reconnection": {
+			given: edits{afterWrites("register", "update", "register"), ofItem(readback.Item{Area: operations.NamingArea, IsEphemeral: true, HasNewConnection: true}), differingIn("weight")},
 			not:   edits{anyItem, afterWrites("register", "register"), differingIn("port"), differingIn()},
 		},
-		FailedUpdateStays: {
+		"failed-update-stays": {
 			given: edits{on1x, afterWrites("update-service"), differingIn("protectThreshold"), failedAt(2)},
 			still: edits{afterWrites("update-cluster"), func(e *examination, f *readback.Finding) {
 				afterWrites("update-partly")(e, f)
@@ -193,60 +232,62 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 				on2x, afterWrites("create-service"), differingIn(), inEntries, failedAt(0), inFinding(func(f *readback.Finding) { f.HasWriteFailed = false }),
 			},
 		},
-		FailureAcknowledged: {
-			given: edits{on1x, afterWrites("delete-metadata"), persistent, writtenAt(15), writtenBy(2), differingIn("metadata")},
+		"failure-acknowledged": {
+			given: edits{inHistory(fault(cluster.Pause)), on1x, afterWrites("delete-metadata"), persistent, writtenAt(15), writtenBy(2), differingIn("metadata")},
 			still: edits{notShownAt(15, "update-metadata")},
 			not:   edits{on2x, afterWrites("update"), anyItem, writtenAt(9), writtenBy(0), differingIn(), inEntries},
 		},
-		OutdatedAfterStart: {
+		"outdated-after-start": {
 			given: edits{on1x, afterWrites("update-service"), ofItem(readback.Item{Area: operations.NamingArea}), writtenAt(15)},
-			still: edits{afterWrites("delete-service"), writtenAt(9), writtenAt(30), changedLater(30), notShownAt(20, "register"), notShownAt(30, "register")},
+			still: edits{
+				together(afterWrites("delete-service"), extra), writtenAt(9), writtenAt(30), changedLater(30),
+				together(persistent, notShownAt(20, "register")), together(persistent, notShownAt(30, "register")),
+			},
 			not: edits{
-				notShownAt(19, "register"), notShownAt(31, "register"), notShownAt(25, "update-service"),
-				changedLater(31), changedLater(30, "weight"), func(e *examination, f *readback.Finding) {
-					changedLater(30)(e, f)
-					afterWrites("delete-service")(e, f)
-				},
+				together(persistent, notShownAt(19, "register")), together(persistent, notShownAt(31, "register")), notShownAt(25, "update-service"),
+				changedLater(31), changedLater(30, "weight"), together(changedLater(30), afterWrites("delete-service"), extra),
 				on2x, writtenAt(8), writtenAt(31), anyItem, withCode(readback.NotShown), inFinding(func(f *readback.Finding) { f.Suspects = []int{1} }),
 				ofItem(readback.Item{Area: operations.NamingArea, IsEphemeral: true}),
 			},
 		},
-		HealthOfUpdate: {
+		"health-of-update": {
 			given: edits{on1x, afterWrites("update"), persistent, differingIn("healthy")},
 			not:   edits{on2x, afterWrites("register"), anyItem, differingIn("weight"), wrongFrom(9)},
 		},
-		ClusterRemoved: {
+		"cluster-removed": {
 			given: edits{on1x, afterWrites("register", "update-service"), ephemeral},
 			still: edits{differingIn("serviceList[a].clusterCount", "serviceList[a].ipCount")},
 			not: edits{
 				on2x, afterWrites("register"), afterWrites("update-service"), anyItem, withCode(readback.NotShown), differingIn("protectThreshold"),
+				atNodeCount(3), wrongAs(reports.WrongMissing, "weight"), afterWrites("update-service", "register"),
 			},
 		},
-		ServiceKept: {
-			given: edits{writtenDuring(fault(cluster.Partition)), on1x, afterWrites("delete-service")},
+		"service-kept": {
+			given: edits{writtenDuring(fault(cluster.Partition)), on1x, afterWrites("delete-service"), service, extra},
 			still: edits{writtenAt(20), func(e *examination, _ *readback.Finding) { e.Faults[0].Kind = cluster.Pause }},
 			not: edits{
 				on2x, afterWrites("deregister"), afterWrites("delete-service", "create-service"), writtenAt(9), writtenAt(21),
 				withCode(readback.NotShown), differingIn("protectThreshold"), inFinding(func(f *readback.Finding) { f.Suspects = []int{1} }),
 			},
 		},
-		HistoryIDDiffers: {
+		"history-id-differs": {
 			given: edits{byRead("get-history"), inHistory(faultOn(1))},
-			not:   edits{byRead("list-history"), writtenBy(2)},
+			not:   edits{byRead("list-history"), writtenBy(2), wrongAs("content", reports.WrongForeign)},
 		},
-		QuotaNotCopied: {
+		"quota-not-copied": {
 			given: edits{byRead("get-capacity"), writtenBy(2), withCode(readback.NotKept)},
 			still: edits{byRead("get-group-capacity"), missedSnapshot, func(e *examination, f *readback.Finding) {
 				inHistory(faultOn(1))(e, f)
 				withCode(readback.Disagree)(e, f)
+				f.Suspects = []int{2, 0}
 			}},
 			not: edits{byRead("get-config"), inHistory(faultOn(1)), inHistory(fault(cluster.Pause)), wrongFrom(9)},
 		},
-		TypeNotCached: {
+		"type-not-cached": {
 			given: edits{byRead("get-config"), afterWrites("clone-config"), differingIn("contentType")},
 			not:   edits{byRead("search-configs"), afterWrites("publish"), differingIn("content")},
 		},
-		TagReturns: {
+		"tag-returns": {
 			given: edits{byRead("get-tagged"), afterWrites("publish-tagged", "delete-config")},
 			still: edits{afterWrites("publish-tagged", "delete-config-by-id"), func(e *examination, f *readback.Finding) {
 				afterWrites("publish-tagged", "delete-config", "publish")(e, f)
@@ -254,7 +295,7 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 			}},
 			not: edits{byRead("get-config"), afterWrites("publish-tagged"), afterWrites("publish", "delete-config"), differingIn("content")},
 		},
-		LostInReplay: {
+		"lost-in-replay": {
 			given: edits{afterWrites("delete-service", "register"), persistent},
 			still: edits{
 				writtenAt(20), writtenDuring(fault(cluster.Partition)), inEntries,
@@ -268,7 +309,7 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 				differingIn("weight"), withCode(readback.NotShown), writtenAt(21), on1x,
 			},
 		},
-		UndoneByLoad: {
+		"undone-by-load": {
 			given: edits{inHistory(faultOn(0, 1, 2)), afterWrites("deregister"), ephemeral, withCode(readback.NotShown), writtenAt(55)},
 			still: edits{writtenAt(10), withEarlierLoss(2), withEarlierLoss(36), func(e *examination, f *readback.Finding) {
 				on1x(e, f)
@@ -276,33 +317,33 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 			}},
 			not: edits{
 				writtenAt(9), writtenAt(56), inHistory(faultOn(0, 1)), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)),
-				anyItem, afterWrites("update"), withCode(readback.Differs), withEarlierLoss(3),
+				anyItem, afterWrites("update"), together(withCode(readback.Differs), inEntries), withEarlierLoss(3),
 			},
 		},
-		RemovalNotLoaded: {
-			given: edits{missedSnapshot, afterWrites("deregister"), persistent},
+		"removal-not-loaded": {
+			given: edits{missedSnapshot, afterWrites("deregister"), persistent, extra},
 			not:   edits{ownSnapshot, afterWrites("register"), anyItem, withCode(readback.NotKept)},
 		},
-		KeptAfterSnapshot: {
-			given: edits{missedSnapshot, afterWrites("delete-service"), writtenAt(10)},
-			still: edits{writtenAt(14), inEntries, loading(cluster.LoadedSnapshot{IsFromLeader: true})},
+		"kept-after-snapshot": {
+			given: edits{missedSnapshot, afterWrites("delete-service"), writtenAt(10), service, extra},
+			still: edits{writtenAt(14), loading(cluster.LoadedSnapshot{IsFromLeader: true})},
 			not: edits{
 				ownSnapshot, noSnapshot, loading(), afterWrites("delete-config"), afterWrites("delete-service", "create-service"), writtenAt(9), writtenAt(17),
 				withCode(readback.NotKept), differingIn("protectThreshold"),
-				inFinding(func(f *readback.Finding) { f.IsRefused = true }), inFinding(func(f *readback.Finding) { f.Suspects = []int{1} }),
+				inEntries, atNodeCount(2), inFinding(func(f *readback.Finding) { f.Suspects = []int{1} }),
 			},
 		},
 		HiddenAfterSnapshot: {
-			given: edits{ownSnapshot, afterWrites("update"), differingIn("weight")},
+			given: edits{ownSnapshot, afterWrites("update"), persistent, differingIn("weight")},
 			still: edits{missedSnapshot, writtenAt(20)},
-			not:   edits{noSnapshot, afterWrites("register"), differingIn("port"), writtenAt(21)},
+			not:   edits{noSnapshot, afterWrites("register"), differingIn("port"), writtenAt(21), forGood},
 		},
-		UnhealthyAfterStart: {
-			given: edits{afterWrites("set-health"), differingIn("healthy")},
+		"unhealthy-after-start": {
+			given: edits{afterWrites("set-health"), persistent, differingIn("healthy")},
 			still: edits{inHistory(faultOn(1))},
 			not:   edits{afterWrites("register"), differingIn("weight"), inHistory(fault(cluster.Pause))},
 		},
-		BecameEphemeral: {
+		"became-ephemeral": {
 			given: edits{persistent, differingIn("ephemeral")},
 			still: edits{writtenDuring(fault(cluster.Pause)), writtenDuring(fault(cluster.Partition))},
 			not: edits{
@@ -310,45 +351,44 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 				writtenDuring(fault(cluster.Partition), faultOn(1)), writtenDuring(fault(cluster.Reset)),
 			},
 		},
-		HiddenAfterErase: {
+		"hidden-after-erase": {
 			given: edits{inHistory(fault(cluster.Erase)), ofItem(readback.Item{Area: operations.NamingArea})},
 			not: edits{
 				inHistory(), inHistory(fault(cluster.Erase), faultOn(1)), anyItem, ofItem(readback.Item{Area: operations.NamingArea, IsEphemeral: true}),
 			},
 		},
 		NotNotified: {
-			given: edits{inHistory(faultOn(0), slowInjection), byRead("get-config")},
+			given: edits{inHistory(faultOn(0), slowInjection), config, byRead("get-config")},
 			still: edits{writtenAt(11), inHistory(faultOn(0), faultAt(125))},
 			not: edits{
 				writtenAt(12), inHistory(faultOn(0), faultAt(126)), inHistory(), byRead("search-configs"), withCode(readback.NotKept),
-				inFinding(func(f *readback.Finding) { f.Node = f.Writer }),
+				inFinding(func(f *readback.Finding) { f.Suspects = []int{f.Writer} }),
 			},
 		},
-		HiddenAfterStart: {
-			given: edits{
-				inHistory(faultOn(0, 1, 2)), byRead("get-config"), withCode(readback.NotKept),
-				inFinding(func(f *readback.Finding) { f.IsRefused = true }), inFinding(func(f *readback.Finding) { f.IsOnlyNode = true }),
-			},
+		"hidden-after-start": {
+			given: edits{inHistory(faultOn(0, 1, 2)), config, byRead("get-config"), withCode(readback.NotKept)},
 			still: edits{besideHiddenConfiguration, writtenAt(20)},
 			not: edits{
 				inHistory(), inHistory(faultOn(1, 2)), writtenAt(21), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)), byRead("search-configs"),
-				inFinding(func(f *readback.Finding) { f.IsRefused = false }), inFinding(func(f *readback.Finding) { f.IsOnlyNode = false }),
+				differingIn("content"), atNodeCount(2),
 			},
 		},
 	} {
-		g := NewWithT(t)
-		causeWith := func(further ...findingEdit) string {
-			e, f := findingWith(slices.Concat(c.given, further)...)
-			return e.causeOfFinding(f)
-		}
+		t.Run(code, func(t *testing.T) {
+			g := NewWithT(t)
+			causeWith := func(further ...findingEdit) string {
+				e, f := findingWith(slices.Concat(c.given, further)...)
+				return e.causeOfFinding(f)
+			}
 
-		g.Expect(causeWith()).To(Equal(code))
-		for i, each := range c.still {
-			g.Expect(causeWith(each)).To(Equal(code), "after edit %d of still", i+1)
-		}
-		for i, each := range c.not {
-			g.Expect(causeWith(each)).To(BeEmpty(), "%s after edit %d of not", code, i+1)
-		}
+			g.Expect(causeWith()).To(Equal(code))
+			for i, each := range c.still {
+				g.Expect(causeWith(each)).To(Equal(code), "after edit %d of still", i+1)
+			}
+			for i, each := range c.not {
+				g.Expect(causeWith(each)).To(BeEmpty(), "%s after edit %d of not", code, i+1)
+			}
+		})
 	}
 }
 
@@ -356,7 +396,7 @@ func TestEachDefectThatExplainsAFindingExcusesIt(t *testing.T) {
 	g := NewWithT(t)
 
 	isExcused := func(code string, history findingEdit) bool {
-		e, f := findingWith(history, afterWrites("register", "update", "register"), ofItem(readback.Item{HasNewConnection: true}), differingIn("weight"))
+		e, f := findingWith(history, afterWrites("register", "update", "register"), ofItem(readback.Item{Area: operations.NamingArea, IsEphemeral: true, HasNewConnection: true}), differingIn("weight"))
 		s := e.symptomOf(f)
 
 		check := reports.CheckResult{ID: "check", Verdict: reports.Fail, Code: s.Cause, Symptoms: []reports.Symptom{s}}
@@ -365,9 +405,9 @@ func TestEachDefectThatExplainsAFindingExcusesIt(t *testing.T) {
 	}
 	afterSnapshot := inHistory(snapshotAt(2, 10, "group"))
 
-	g.Expect(isExcused(LostAfterReconnection, afterSnapshot)).To(BeTrue())
+	g.Expect(isExcused("lost-after-reconnection", afterSnapshot)).To(BeTrue())
 	g.Expect(isExcused(HiddenAfterSnapshot, afterSnapshot)).To(BeTrue())
-	g.Expect(isExcused(ExpiredEarly, afterSnapshot)).To(BeFalse())
+	g.Expect(isExcused("expired-early", afterSnapshot)).To(BeFalse())
 	g.Expect(isExcused(HiddenAfterSnapshot, inHistory())).To(BeFalse())
 }
 
@@ -417,7 +457,7 @@ func TestAKnownOrUnprovenFindingHidesNoOther(t *testing.T) {
 
 	result := e.describeFindings([]readback.Finding{unproven, known, unknown, unknown})
 	g.Expect(result).To(And(HaveField("Verdict", reports.Fail), HaveField("Code", readback.Differs)))
-	g.Expect(result.Symptoms).To(HaveExactElements(HaveField("Cause", ""), HaveField("Cause", QuotaNotCopied)))
+	g.Expect(result.Symptoms).To(HaveExactElements(HaveField("Cause", ""), HaveField("Cause", "quota-not-copied")))
 	g.Expect(strings.Split(result.Reason, "\n")).To(HaveExactElements(
 		ContainSubstring("from 30 s (after the kill"), ContainSubstring("get-capacity"), ContainSubstring("had been right")))
 

@@ -20,30 +20,42 @@ func (r Result) Observed() []reports.Symptom {
 	return reports.Result{Code: r.Code, Symptoms: r.Symptoms}.Observed()
 }
 
-// tally has the items that show each symptom. Their value is true if they show it until the end.
-type tally map[reports.Symptom]map[item]bool
+// tally has what was seen of each symptom.
+type tally map[reports.Symptom]*seen
 
-func (t tally) add(s reports.Symptom, a history.Anomaly) {
+type seen struct {
+	// items show the symptom. Their value is true if they show it until the end.
+	items   map[item]bool
+	details reports.SymptomDetails
+}
+
+// add gives the symptom the cause of an anomaly. proof is the operation that shows the violation.
+func (t tally) add(e examination, s reports.Symptom, a history.Anomaly, proof history.Wrong) {
+	x := e.explainAnomaly(a)
+	s = x.addTo(s)
 	if t[s] == nil {
-		t[s] = map[item]bool{}
+		t[s] = &seen{items: map[item]bool{}}
 	}
-	t[s][itemOf(a)] = t[s][itemOf(a)] || a.Lasting
+
+	t[s].items[itemOf(a)] = t[s].items[itemOf(a)] || a.Lasting
+	addViolation(&t[s].details, reports.Violation{Signature: x.signature, Example: e.describe(a, proof).Reason, ServerError: e.serverError(x.signature)})
 }
 
 func itemOf(a history.Anomaly) item { return item{a.First().Name, a.Key} }
 
 // symptoms counts only the data that is wrong for good, because the number of late items depends on chance.
 func (t tally) symptoms() (all []reports.Symptom) {
-	for s, items := range t {
+	for s, found := range t {
 		if slices.Contains([]string{Lost, Resurrected, PresentButRefused}, s.Code) {
-			s.Count = len(items)
+			s.Count = len(found.items)
 		}
-		s.IsLasting = slices.Contains(slices.Collect(maps.Values(items)), true)
+		s.IsLasting = slices.Contains(slices.Collect(maps.Values(found.items)), true)
+		s.Details = &found.details
 		all = append(all, s)
 	}
 
 	slices.SortFunc(all, func(a, b reports.Symptom) int {
-		return cmp.Or(b.Count-a.Count, cmp.Compare(a.Code, b.Code), cmp.Compare(a.Case, b.Case), cmp.Compare(a.Cause, b.Cause))
+		return cmp.Or(b.Count-a.Count, cmp.Compare(a.Code, b.Code), cmp.Compare(a.Case, b.Case), cmp.Compare(a.Cause+a.OtherCauses, b.Cause+b.OtherCauses))
 	})
 	return all
 }
@@ -67,7 +79,7 @@ func (r rule) symptoms(e examination) []reports.Symptom {
 			continue
 		}
 		if proof, isForbidden := r.forbids(e, a); isForbidden && isProven(proof) {
-			found.add(reports.Symptom{Code: codeOf(a), Cause: r.causeOf(e, a), Case: caseOf(a)}, a)
+			found.add(e, reports.Symptom{Code: codeOf(a), Case: caseOf(a)}, a, proof)
 		}
 	}
 	return found.symptoms()
@@ -82,12 +94,13 @@ func (r rule) countSets(e examination, found tally, isProven func(history.Wrong)
 		}
 
 		for code, items := range set.Wrong {
-			for _, anomalies := range items {
+			for _, key := range slices.Sorted(maps.Keys(items)) {
+				anomalies := items[key]
 				isTimeless := len(anomalies) == e.Nodes || slices.Contains(timeless, code)
 				for _, a := range anomalies {
 					wrong[itemOf(a)] = true
 					if isTimeless || isProven(a.Operations[len(a.Operations)-1]) {
-						found.add(reports.Symptom{Code: code, Cause: r.causeOf(e, a), Case: "added items", Total: set.total(code)}, a)
+						found.add(e, reports.Symptom{Code: code, Case: "added items", Total: set.total(code)}, a, a.First())
 					}
 				}
 			}
@@ -105,15 +118,6 @@ func (s Set) total(code string) int {
 		return max(s.Deleted, len(s.Wrong[code]))
 	}
 	return 0
-}
-
-func (r rule) causeOf(e examination, a history.Anomaly) string {
-	for _, c := range slices.Backward(r.causes) { // find leaves out the anomalies of the last cause first
-		if c.explains(e, a) {
-			return c.code
-		}
-	}
-	return ""
 }
 
 func codeOf(a history.Anomaly) string {

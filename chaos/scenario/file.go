@@ -56,8 +56,8 @@ func Find(name string) ([]Scenario, error) {
 	return nil, fmt.Errorf("expected the name of a scenario or a file, found %q; %s", name, hint)
 }
 
-// File returns the content of a file with the scenario.
-func (s Scenario) File() ([]byte, error) { return yamlfile.Marshal(file{[]Scenario{s}}) }
+// File returns the content of a file with some scenarios.
+func File(scenarios ...Scenario) ([]byte, error) { return yamlfile.Marshal(file{scenarios}) }
 
 var validName = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
 
@@ -78,6 +78,10 @@ func Parse(name string, content []byte) ([]Scenario, error) {
 		seen[s.Name] = true
 		for _, extra := range s.Workload {
 			v.expect(slices.Contains(workload.Extras(), extra), path, "a workload out of %v, found %q", workload.Extras(), extra)
+		}
+		if s.Copies != nil {
+			err := s.Copies.Validate()
+			v.expect(err == nil, path+".copies", "%v", err)
 		}
 		addDefaults(s.Steps)
 		v.steps(path+".steps", s.Steps)

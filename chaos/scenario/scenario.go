@@ -11,6 +11,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/operations/readback"
 )
 
 // Scenario is a sequence of faults.
@@ -25,7 +26,9 @@ type Scenario struct {
 	// Optional scenarios run only if they are named, or with all.
 	Optional bool             `yaml:"optional,omitempty" json:"optional"`
 	Workload []workload.Extra `yaml:"workload,omitempty" json:"-"`
-	Steps    []Step           `yaml:"steps,omitempty" json:"-"`
+	// Copies, if not nil, makes the clients write one item of the read-back many times, and little else. Only that invariant is checked.
+	Copies *readback.Copies `yaml:"copies,omitempty" json:"-"`
+	Steps  []Step           `yaml:"steps,omitempty" json:"-"`
 }
 
 // Step injects a fault, waits, runs the steps of During, undoes the fault, and waits again.

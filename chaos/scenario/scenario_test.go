@@ -100,7 +100,7 @@ func TestLinks(t *testing.T) {
 func TestRandomScenariosRepeatAndCanBeSaved(t *testing.T) {
 	possible := func(s Step) bool { return s.Fault != cluster.Pause }
 	for seed := range uint64(30) {
-		file, _ := Random(seed, 3, possible).File()
+		file, _ := File(Random(seed, 3, possible))
 		read, err := Parse("random.yaml", file)
 		if diff := cmp.Diff([]Scenario{Random(seed, 3, possible)}, read, cmpopts.EquateEmpty()); err != nil || diff != "" || Has(read[0].Steps, cluster.Pause) {
 			t.Fatalf("%s\n%v\n%s", file, err, diff)

@@ -29,6 +29,11 @@ type provider struct {
 	history.Operation // its registration
 	instance          api.Instance
 	node              int
+	// registersTwice makes a provider over gRPC repeat its first registration on the same connection, after writePeriod.
+	//
+	// Each registration gives a client a new revision, and the nodes renew only a copy with the right revision. So a node that misses
+	// the new revision drops that live instance when its copy expires, minutes later. Source: alibaba/nacos#10056
+	registersTwice bool
 }
 
 // removal returns the write that removes the instance after a delay.
@@ -81,6 +86,7 @@ func (w *Workload) startGeneration(ctx context.Context, g generation) {
 	w.watchService(ctx, g)
 	for node := range w.nodes {
 		lasting := w.newProvider(g, "provider", node)
+		lasting.registersTwice = w.Probes
 		doomed := w.newProvider(g, "leaving test provider", node)
 		w.running.Go(func() { g.provide(ctx, lasting) })
 		w.running.Go(func() { g.provide(w.doomed, doomed) })
@@ -133,7 +139,15 @@ func (w *Workload) newProvider(g generation, role string, node int) provider {
 func (w *Workload) overGRPC(ctx context.Context, p provider) {
 	end := noRequest()
 	w.stayConnected(ctx, wire.ModuleNaming, p.node, func(c *connection) {
-		if w.write(p.Operation, c.call(ctx, api.GRPC.Register(p.instance).Payload)) {
+		register := func() bool { return w.write(p.Operation, c.call(ctx, api.GRPC.Register(p.instance).Payload)) }
+
+		isRegistered := register()
+		if isRegistered && p.registersTwice && Sleep(ctx, writePeriod) {
+			p.registersTwice = false
+			isRegistered = register()
+		}
+
+		if isRegistered {
 			c.await(ctx, "")
 		}
 		if end = noRequest(); ctx.Err() != nil && !errors.Is(context.Cause(ctx), errCrashed) {

@@ -21,6 +21,8 @@ type ReadBack struct {
 	Replication, Recovery time.Duration
 	// Snapshot is nil unless the scenario begins with a Raft snapshot, or its first fault has a snapshot inside.
 	Snapshot *readback.Snapshot
+	// Copies, if not nil, replaces the items of the read-back. The workload then has no providers and no subscribers.
+	Copies *readback.Copies
 }
 
 // stepsOfParts chooses the described steps that need a part of the workload.
@@ -51,6 +53,7 @@ func (w *Workload) startReadBack(ctx context.Context) {
 	}
 
 	o := readback.Options{MayDamage: w.ReadBack.MayDamage, Replication: w.ReadBack.Replication, Seed: w.Seed, Snapshot: w.ReadBack.Snapshot}
+	o.Copies = w.ReadBack.Copies
 	for _, n := range w.nodes {
 		o.Nodes = append(o.Nodes, n.Target)
 	}

@@ -161,7 +161,9 @@ func Start(ctx context.Context, o Options, rec *engine.Recorder) (*Workload, err
 	w.watchCluster(ctx)
 	rec.Mark(history.EventReady)
 	w.disturbed = time.Now()
-	w.startProviders(ctx)
+	if o.ReadBack == nil || o.ReadBack.Copies == nil {
+		w.startProviders(ctx)
+	}
 	w.startWriters(ctx)
 	w.startSets(ctx)
 	w.startRegistrations(ctx)

@@ -52,10 +52,32 @@ requirements:
         fixUnknown: true
         simulatedIn: []
         effect: In a cluster with more than 10 MiB of instances, a node that starts serves empty lists for some seconds.
-        chaos: [{invariant: no-empty-list, scenario: large-snapshot, code: empty-after-start}]
+        scenario: large-snapshot
+        chaos:
+          - checks: [chaos.no-empty-list.large-snapshot]
+            symptoms:
+              - code: empty-after-start
         workaround: Give a node no clients until it lists the instances of the others. Since commit 8338344261, which follows 2.5.1,
           the property nacos.remote.client.grpc.maxinbound.message.size raises the limit.
         sources: [measured on 2.5.1]
+      - id: copy-expires-after-change
+        versions: [2.1.2..2.2.4]
+        only: [cluster]
+        simulatedIn: []
+        effect: Three minutes after a client has changed its registration, the other nodes lack its instances for some seconds.
+        scenario: long-outage
+        chaos:
+          - checks: [chaos.live-instances, chaos.no-gaps]
+            symptoms:
+              - code: copy-expired
+                where:
+                  data: [ephemeral-instances]
+                  given: [at-copy-expiry, was-right]
+                  wrong: [missing]
+                  nodes: some
+        sources:
+          - alibaba/nacos#10056
+          - the source of 2.1.2 to 2.2.4, where DistroClientDataProcessor takes over a revision only with a batch of instances
     sources:
       - spec naming-ephemeral-distro-consistency §8
       - nacos 2.5.1 core/distributed/distro/DistroConstants.java:24
@@ -81,22 +103,72 @@ requirements:
         only: [cluster]
         simulatedIn: []
         effect: A node that loads a Raft snapshot ignores the switches in it, and has their defaults again.
-        chaos: [{invariant: read-back, code: switches-not-loaded}]
+        scenario: restart
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: switches-not-loaded
+                where:
+                  data: [switches]
+                  fault: [start-from-snapshot, catch-up-by-snapshot]
+                  wrong: [values]
+                  nodes: all
+                  lasts: to-the-end
         workaround: Set the switches again after the start of a node.
         sources: [alibaba/nacos#10694]
+      - id: switches-not-applied
+        versions: [2.2.0..2.4.0]
+        only: [cluster]
+        simulatedIn: []
+        effect: A cluster acknowledges a new value of a switch, such as pushVersion, and stores it. No node applies that value.
+        scenario: steady
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: switch-not-applied
+                where:
+                  data: [switches]
+                  wrong: [not-shown]
+                  lasts: to-the-end
+        workaround: Send the switch to each node with debug=true, or start the nodes with nacos.naming.use-new-raft.first=true.
+        sources:
+          - measured on 2.3.2
+          - the source of 2.2.0 to 2.4.0, where PersistentServiceProcessor.afterConstruct subscribes to changes only with that property
       - id: empty-service-expires-early
         versions: [2.0..2.3.1]
         only: [cluster]
         simulatedIn: []
         effect: A node that starts from a Raft snapshot drops an empty service after 30 s, and not after a minute.
-        chaos: [{invariant: read-back, code: expired-early}]
+        scenario: restart
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: expired-early
+                where:
+                  data: [services, persistent-instances, ephemeral-instances]
+                  fault: [start-from-snapshot]
+                  given: [may-expire, was-right]
+                  wrong: [missing]
+                  nodes: all
+                  lasts: to-the-end
         sources: [alibaba/nacos#11838]
       - id: batch-not-copied
         versions: [2.1.1..2.3.0]
         only: [cluster]
         simulatedIn: []
         effect: If a client registers a batch of instances in place of a single instance, the other nodes never get that batch.
-        chaos: [{invariant: read-back, code: batch-not-copied}]
+        scenario: steady
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: batch-not-copied
+                where:
+                  data: [ephemeral-instances]
+                  writes: [register, register-batch]
+                  given: [never-right]
+                  wrong: [missing, extra]
+                  nodes: some
+                  lasts: to-the-end
         workaround: Deregister the single instance first.
         sources: [alibaba/nacos#11702]
       - id: removal-not-loaded
@@ -104,7 +176,29 @@ requirements:
         only: [cluster]
         simulatedIn: []
         effect: A node that catches up by a Raft snapshot keeps listing the persistent instances that were deregistered meanwhile.
-        chaos: [{invariant: persistent-instances, code: removal-not-loaded}, {invariant: read-back, code: removal-not-loaded}]
+        scenario: pause
+        chaos:
+          - checks: [chaos.persistent-instances]
+            symptoms:
+              - code: removal-not-loaded
+                where:
+                  data: [persistent-instances]
+                  fault: [catch-up-by-snapshot]
+                  written: [just-before, during]
+                  given: [other-nodes-right]
+                  wrong: [extra]
+                  lasts: to-the-end
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: removal-not-loaded
+                where:
+                  data: [persistent-instances]
+                  lastWrite: [deregister, deregister-persistent]
+                  fault: [catch-up-by-snapshot]
+                  written: [just-before, during]
+                  given: [never-right]
+                  wrong: [extra, clusterCount, ipCount, healthyInstanceCount]
+                  lasts: to-the-end
         workaround: Restart that node.
         sources: [alibaba/nacos#10468]
       - id: update-lost-after-reconnection
@@ -112,7 +206,18 @@ requirements:
         only: [cluster]
         simulatedIn: []
         effect: A minute after a gRPC client has reconnected, its instances lose the weight and metadata that an operator has set.
-        chaos: [{invariant: read-back, code: lost-after-reconnection}]
+        scenario: steady
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: lost-after-reconnection
+                where:
+                  data: [ephemeral-instances]
+                  writes: [update]
+                  given: [new-connection]
+                  wrong: [weight, enabled, metadata]
+                  nodes: all
+                  lasts: for-good
         workaround: Set the values again.
         sources: [alibaba/nacos#10975]
       - id: cluster-metadata-not-copied
@@ -120,14 +225,41 @@ requirements:
         only: [cluster]
         simulatedIn: []
         effect: New metadata of an existing cluster of a service shows only at the node that has got the request.
-        chaos: [{invariant: read-back, code: cluster-metadata-not-copied}]
+        scenario: steady
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: cluster-metadata-not-copied
+                where:
+                  writes: [update-cluster]
+                  given: [only-in-entries]
+                  read: [get-service, describe-service]
+                  wrong: [metadata]
+                  nodes: all
+                  lasts: for-good
         workaround: Send the change to each node.
         sources: ["measured on 1.4.8, whose class Cluster updates another field than it reads"]
       - id: failed-update-stays
         versions: ["1.4"]
         only: [cluster]
         effect: If Raft refuses new settings of a service or new metadata of an instance, the node that has got the request still shows them.
-        chaos: [{invariant: read-back, code: failed-update-stays}]
+        scenario: partition
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: failed-update-stays
+                where:
+                  lastWrite: [update-partly, update-metadata, delete-metadata]
+                  given: [on-1.x, write-failed]
+                  wrong: [values]
+                  nodes: some
+                  lasts: for-good
+              - code: failed-update-stays
+                where:
+                  lastWrite: [update-service, update-cluster]
+                  given: [on-1.x, write-failed, at-writer]
+                  wrong: [values]
+                  lasts: for-good
         workaround: Repeat a failed update until it succeeds.
         sources: ["the source of 1.4.8, where ServiceController.update and ClusterController.update change the service before they store it"]
       - id: failed-metadata-acknowledged
@@ -135,7 +267,20 @@ requirements:
         only: [cluster]
         simulatedIn: []
         effect: If Raft refuses a change of the metadata of persistent instances, the node still answers with the status 200.
-        chaos: [{invariant: read-back, code: failure-acknowledged}]
+        scenario: partition
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: failure-acknowledged
+                where:
+                  data: [persistent-instances]
+                  lastWrite: [update-metadata, delete-metadata]
+                  fault: [any]
+                  written: [during, after]
+                  given: [on-1.x, at-writer]
+                  wrong: [metadata, not-shown]
+                  nodes: some
+                  lasts: for-good
         workaround: Check that the list "updated" in the answer has the instances.
         sources: [measured on 1.4.8, "the source of 1.4.8, InstanceController.batchOperateMetadata"]
       - id: naming-outdated-after-restart
@@ -143,7 +288,36 @@ requirements:
         only: [cluster]
         simulatedIn: []
         effect: A node that restarts can keep its old switches, services and persistent instances, if they were changed while it was down.
-        chaos: [{invariant: read-back, code: outdated-after-start}]
+        scenario: kill
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: outdated-after-start
+                where:
+                  data: [persistent-instances, services, switches]
+                  fault: [restart]
+                  written: [around-downtime, never]
+                  given: [on-1.x]
+                  wrong: [missing, extra, values]
+                  nodes: all
+                  lasts: for-good
+              - code: outdated-after-start
+                where:
+                  data: [persistent-instances, services, switches]
+                  fault: [restart]
+                  given: [on-1.x, created-around-downtime]
+                  wrong: [missing]
+                  nodes: some
+                  lasts: for-good
+              - code: outdated-after-start
+                where:
+                  data: [persistent-instances]
+                  lastWrite: [register, register-persistent]
+                  fault: [restart]
+                  written: [while-starting]
+                  given: [on-1.x]
+                  wrong: [not-shown]
+                  lasts: to-the-end
         workaround: Change nothing while a node is down, or repeat those changes.
         sources: [measured on 1.4.8, "the source of 1.4.8, BasePersistentServiceProcessor.listenOldRaftClose"]
       - id: update-changes-health
@@ -151,7 +325,19 @@ requirements:
         only: [cluster]
         simulatedIn: []
         effect: An update of a persistent instance stores it as healthy. A node shows that only after its restart, so the nodes then differ.
-        chaos: [{invariant: read-back, code: health-of-update}]
+        scenario: kill
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: health-of-update
+                where:
+                  data: [persistent-instances]
+                  writes: [update]
+                  fault: [restart-of-any]
+                  given: [on-1.x]
+                  wrong: [healthy, valid, healthyInstanceCount]
+                  nodes: all
+                  lasts: for-good
         workaround: Send the parameter healthy with each update.
         sources: [measured on 1.4.8, "the source of 1.4.8, Cluster.updateIps"]
       - id: update-removes-cluster
@@ -159,7 +345,18 @@ requirements:
         only: [cluster]
         simulatedIn: []
         effect: New settings of a service remove the clusters that the writing node does not know yet, with their instances, at the other nodes.
-        chaos: [{invariant: read-back, code: cluster-removed}]
+        scenario: steady
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: cluster-removed
+                where:
+                  data: [ephemeral-instances]
+                  writes: [register, update-service]
+                  given: [on-1.x]
+                  wrong: [missing, extra, clusterCount, ipCount, healthyInstanceCount]
+                  nodes: some
+                  lasts: to-the-end
         workaround: Wait some seconds between the first registration in a cluster and an update of its service.
         sources: [measured on 1.4.8, "the source of 1.4.8, Service.remvDeadClusters"]
       - id: deleted-service-stays
@@ -167,7 +364,19 @@ requirements:
         only: [cluster]
         simulatedIn: []
         effect: A node that was paused or cut off can keep a service that was deleted meanwhile.
-        chaos: [{invariant: read-back, code: service-kept}]
+        scenario: partition
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: service-kept
+                where:
+                  data: [services]
+                  lastWrite: [delete-service]
+                  fault: [cut-off]
+                  written: [during]
+                  given: [on-1.x, never-right]
+                  wrong: [extra]
+                  lasts: to-the-end
         workaround: Delete the service again through that node.
         sources: [measured on 1.4.8, "the source of 1.4.8, ServiceManager.onDelete"]
       - id: snapshot-keeps-deleted-service
@@ -176,7 +385,19 @@ requirements:
         fixUnknown: true
         simulatedIn: []
         effect: A node that catches up by a Raft snapshot keeps a service that was deleted meanwhile, with default settings, until that empty service expires.
-        chaos: [{invariant: read-back, code: kept-after-snapshot}]
+        scenario: pause
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: kept-after-snapshot
+                where:
+                  data: [services]
+                  lastWrite: [delete-service]
+                  fault: [catch-up-by-snapshot]
+                  written: [in-snapshot]
+                  given: [never-right]
+                  wrong: [extra]
+                  lasts: to-the-end
         workaround: Wait two minutes, or delete the service again through that node.
         sources: [measured on 2.5.1 and 3.2.2, NamingMetadataManager.loadServiceMetadataSnapshot removes no service from 2.0.0 to the snapshot of 3.3]
       - id: quota-not-copied
@@ -185,7 +406,24 @@ requirements:
         fixUnknown: true
         simulatedIn: []
         effect: With embedded storage, the quota of a namespace or a group changes only at the node that gets the request.
-        chaos: [{invariant: read-back, code: quota-not-copied}]
+        scenario: steady
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: quota-not-copied
+                where:
+                  data: [quotas]
+                  given: [at-other-node]
+                  wrong: [missing, extra, values]
+                  nodes: all
+                  lasts: to-the-end
+              - code: quota-not-copied
+                where:
+                  data: [quotas]
+                  fault: [restart, catch-up-by-snapshot]
+                  wrong: [missing, extra, values]
+                  nodes: all
+                  lasts: to-the-end
         workaround: Send the quota to each node, or use an external database.
         sources: [measured on 2.5.1 and 3.2.2, "the source of 2.5.1, where TenantCapacityPersistService writes past Raft"]
       - id: history-id-differs
@@ -194,7 +432,24 @@ requirements:
         fixUnknown: true
         simulatedIn: []
         effect: With embedded storage, each node numbers the rows of history itself. So a node may not find a row by the id that another node has listed.
-        chaos: [{invariant: read-back, code: history-id-differs}]
+        scenario: steady
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: history-id-differs
+                where:
+                  given: [at-other-node]
+                  read: [get-history]
+                  wrong: [missing, extra, values]
+                  nodes: all
+                  lasts: to-the-end
+              - code: history-id-differs
+                where:
+                  fault: [restart, catch-up-by-snapshot]
+                  read: [get-history]
+                  wrong: [missing, extra, values]
+                  nodes: all
+                  lasts: to-the-end
         workaround: Read a row at the node that has listed it.
         sources: [measured on 2.5.1, "the schema for Derby, where the column nid is generated"]
       - id: type-not-cached
@@ -203,7 +458,17 @@ requirements:
         fixUnknown: true
         simulatedIn: []
         effect: With embedded storage, nodes serve an imported or cloned configuration without its type, until they load it from the database again.
-        chaos: [{invariant: read-back, code: type-not-cached}]
+        scenario: steady
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: type-not-cached
+                where:
+                  writes: [import-config|clone-config]
+                  read: [get-config, get-tagged, poll]
+                  wrong: [contentType, header-Config-Type, header-Content-Type]
+                  nodes: all
+                  lasts: to-the-end
         workaround: Publish the configuration again.
         sources: [measured on 3.2.2, "the source of 2.2.3 to 3.3.0-SNAPSHOT, batchInsertOrUpdate"]
       - id: tag-returns-after-deletion
@@ -213,7 +478,24 @@ requirements:
         effect: >-
           The deletion of a configuration removes its releases for a tag from the caches, but not from the database.
           Each node serves such a release again when it next loads the release, so the nodes differ.
-        chaos: [{invariant: read-back, code: tag-returns}]
+        scenario: kill
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: tag-returns
+                where:
+                  writes: [publish-tagged, delete-config|delete-config-by-id]
+                  read: [get-tagged]
+                  wrong: [missing, extra]
+                  nodes: all
+                  lasts: to-the-end
+              - code: tag-returns
+                where:
+                  writes: [publish-tagged, delete-config|delete-config-by-id, publish|import-config|clone-config]
+                  read: [get-tagged]
+                  wrong: [values]
+                  nodes: all
+                  lasts: to-the-end
         workaround: Delete the releases for a tag before their configuration.
         sources: [measured on 2.5.1, "the source of 2.5.1, ConfigCacheService.remove and DumpChangeGrayConfigWorker"]
       - id: service-lost-in-replay
@@ -224,7 +506,29 @@ requirements:
         effect: >-
           If a persistent service was deleted or has expired, and an instance then creates it again, a node that restarts or catches up
           can lack that service. The node replays the deletion and the registration from two Raft logs, in any order.
-        chaos: [{invariant: read-back, code: lost-in-replay}]
+        scenario: kill-all
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: lost-in-replay
+                where:
+                  data: [persistent-instances]
+                  lastWrite: [register, register-persistent]
+                  fault: [restart]
+                  written: [before, during]
+                  given: [since-2.0, created-again]
+                  wrong: [missing]
+                  nodes: all
+                  lasts: to-the-end
+              - code: lost-in-replay
+                where:
+                  data: [persistent-instances]
+                  lastWrite: [register, register-persistent]
+                  fault: [cut-off]
+                  written: [during]
+                  given: [since-2.0, created-again]
+                  wrong: [missing]
+                  lasts: to-the-end
         workaround: Register the instance again.
         sources: [measured on 2.5.1, "the source of 2.5.1, ServiceMetadataProcessor.deleteServiceMetadata"]
       - id: write-undone-after-start
@@ -235,7 +539,24 @@ requirements:
         effect: >-
           A node that starts before all others loads their ephemeral instances 30 s later. That undoes the changes of instances
           which the node has acknowledged in the second before.
-        chaos: [{invariant: read-back, code: undone-by-load}]
+        scenario: kill-all
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: undone-by-load
+                where:
+                  data: [ephemeral-instances]
+                  lastWrite: [register, register-batch, deregister, deregister-own]
+                  given: [written-at-load]
+                  wrong: [not-shown]
+                  lasts: to-the-end
+              - code: undone-by-load
+                where:
+                  data: [ephemeral-instances]
+                  lastWrite: [update, update-partly, update-metadata, delete-metadata]
+                  given: [on-1.x, written-at-load]
+                  wrong: [not-shown]
+                  lasts: to-the-end
         sources: [measured on 1.4.8 and 2.5.1, "the source of 2.5.1, DistroLoadDataTask and DistroClientDataProcessor.processSnapshot"]
     sources:
       - measured on 1.4.8, 2.5.1 and 3.2.2
@@ -318,7 +639,16 @@ requirements:
         only: [cluster]
         effect: An instance that registers over v2 or v3 at a node that is not responsible for it never reaches the other nodes.
         checks: [v2, v3]
-        chaos: [{invariant: any-node, code: not-forwarded}]
+        scenario: any-node
+        chaos:
+          - checks: [chaos.any-node]
+            symptoms:
+              - code: not-forwarded
+                where:
+                  given: [never-right, not-written-here]
+                  wrong: [missing]
+                  nodes: some
+                  lasts: to-the-end
         workaround: Let clients of HTTP use v1, or move them to gRPC.
     sources:
       - nacos 2.5.1 naming/web/NamingConfig.java:31
@@ -337,7 +667,17 @@ requirements:
         only: [cluster]
         fixUnknown: true
         effect: Instances with heartbeats can be unhealthy or missing for some seconds when a node leaves or joins, or a partition ends.
-        chaos: [{invariant: no-gaps, code: handover-gap}]
+        scenario: partition
+        chaos:
+          - checks: [chaos.no-gaps]
+            symptoms:
+              - code: handover-gap
+                where:
+                  data: [http-instances]
+                  fault: [restart-of-any, separation]
+                  given: [began-in-recovery, within-limits]
+                  wrong: [missing, unhealthy]
+                  nodes: all
         workaround: The instances come back with their next beat. Move clients of HTTP to gRPC to avoid such gaps.
         sources: ["measured on 2.3.2, 2.5.1, 3.0.3 and 3.1.0"]
       - id: copy-not-repaired
@@ -348,7 +688,18 @@ requirements:
         effect: >-
           After a partition, a live instance with heartbeats can stay missing or unhealthy at some nodes. Its expiry there does not change
           what the nodes compare.
-        chaos: [{invariant: live-instances, code: copy-not-repaired}, {invariant: no-gaps, code: copy-not-repaired}]
+        scenario: partition
+        chaos:
+          - checks: [chaos.live-instances, chaos.no-gaps]
+            symptoms:
+              - code: copy-not-repaired
+                where:
+                  data: [http-instances]
+                  fault: [separation]
+                  given: [began-in-recovery, was-right, never-repaired, some-node-right]
+                  wrong: [missing, unhealthy]
+                  nodes: some
+                  lasts: to-the-end
         workaround: Register the instance again, or move its client to gRPC.
         sources:
           - nacos 2.5.1 naming/healthcheck/heartbeat/ExpiredInstanceChecker.java:78
@@ -386,22 +737,73 @@ requirements:
     variants: [register, deregister, service]
     defects:
       - id: persistent-service-becomes-ephemeral
-        versions: [2.2.3..3.2.2]
+        versions: [2.1.1..3.2.2]
         only: [cluster]
         fixUnknown: true
         simulatedIn: []
         effect: >-
           After an update of a persistent service or its instances, a node that restarts or catches up can take the service for ephemeral.
           That node then refuses persistent instances of the service. It depends on which Raft log the node replays first.
-        chaos: [{invariant: availability, code: became-ephemeral}, {invariant: read-back, code: became-ephemeral}]
+        scenario: rolling-restart
+        chaos:
+          - checks: [chaos.availability]
+            symptoms:
+              - code: became-ephemeral
+                where:
+                  data: [persistent-instances]
+                  fault: [restart-of-any, separation]
+                  given: [taken-for-ephemeral]
+                  wrong: [failure]
+                  nodes: all
+                  lasts: to-the-end
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: became-ephemeral
+                where:
+                  data: [persistent-instances]
+                  fault: [restart]
+                  wrong: [ephemeral]
+                  nodes: all
+                  lasts: for-good
+              - code: became-ephemeral
+                where:
+                  data: [persistent-instances]
+                  fault: [cut-off]
+                  written: [during, after]
+                  wrong: [ephemeral]
+                  lasts: for-good
         workaround: Restart the node that refuses persistent instances once more.
-        sources: ["nacos 2.5.1 naming/core/v2/metadata/ServiceMetadataProcessor.java:127", measured on 2.5.1 and 3.2.2]
+        sources: ["nacos 2.5.1 naming/core/v2/metadata/ServiceMetadataProcessor.java:127", measured on 2.5.1 and 3.2.2, InstanceMetadataProcessor creates the service since 2.1.1]
       - id: naming-hidden-after-data-loss
         versions: ["1.4"]
         only: [cluster]
         simulatedIn: []
         effect: A node that starts with an empty data directory can lack the switches, and the settings and persistent instances of a service, also after later writes.
-        chaos: [{invariant: metadata, code: hidden-after-erase}, {invariant: persistent-instances, code: hidden-after-erase}, {invariant: read-back, code: hidden-after-erase}]
+        scenario: data-loss
+        chaos:
+          - checks: [chaos.metadata, chaos.persistent-instances]
+            symptoms:
+              - code: hidden-after-erase
+                where:
+                  data: [metadata, persistent-instances]
+                  fault: [erase]
+                  written: [before]
+                  given: [began-in-recovery, other-nodes-right]
+                  wrong: [missing]
+                  lasts: to-the-end
+              - code: hidden-after-erase
+                where:
+                  given: [service-forgotten]
+                  wrong: [missing]
+                  lasts: to-the-end
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: hidden-after-erase
+                where:
+                  data: [persistent-instances, services, switches]
+                  fault: [erase]
+                  wrong: [missing, values]
+                  lasts: for-good
         sources: [measured on 1.4.8; not seen on 2.5.1 and 3.2.2]
     sources:
       - spec naming-persistent-cp-consistency §6
@@ -431,7 +833,7 @@ requirements:
         only: [cluster, embedded-storage]
         simulatedIn: []
         effect: A cluster with embedded storage cannot read a beta or another gray release, and its nodes do not start while one exists.
-        chaos: [{scenario: beta-restart}]
+        scenario: beta-restart
         explore: [{differences: 'get-beta\..*\.outcome'}]
         workaround: Stop all betas on the old version, or go on to a release without the defect.
         sources: [measured on 2.5.1 and 2.5.2]
@@ -443,7 +845,11 @@ requirements:
         effect: >-
           With embedded storage, a node stays at "Nacos is starting" for good if its first query fails.
           That can happen while the node replays a long Raft log.
-        chaos: [{invariant: availability, code: deadlock-in-start}]
+        scenario: kill-all
+        chaos:
+          - checks: [chaos.availability]
+            symptoms:
+              - code: deadlock-in-start
         workaround: Let each node write a Raft snapshot before it restarts. Restart a node that hangs; that can take several attempts.
         sources: [thread dumps of 2.5.1, "ConfigOpFailureAspect, which came with 2.3.0 (9561db324d)"]
       - id: notifications-end-with-node
@@ -452,22 +858,91 @@ requirements:
         fixUnknown: true
         simulatedIn: []
         effect: If a node ends before it has told its peers of a changed configuration, they serve the old state for up to 6 hours.
-        chaos: [{invariant: configurations, code: not-notified}, {invariant: read-back, code: not-notified}]
+        scenario: kill
+        chaos:
+          - checks: [chaos.configurations]
+            symptoms:
+              - code: not-notified
+                where:
+                  data: [configurations]
+                  fault: [end-of-writer]
+                  given: [at-other-node, never-right, some-node-right]
+                  wrong: [missing, extra, stale]
+                  nodes: some
+                  lasts: to-the-end
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: not-notified
+                where:
+                  data: [configurations, gray-releases]
+                  fault: [end-of-writer]
+                  given: [at-other-node, never-right]
+                  read: [get-config, get-tagged, poll]
+                  wrong: [missing, extra, values]
+                  nodes: some
+                  lasts: to-the-end
         sources: ["the source of 1.4.8 and 2.0.4, AsyncNotifyService"]
       - id: configurations-hidden-after-start
-        versions: [2.5.1]
+        versions: [2.3.0..2.5.1]
         only: [cluster, embedded-storage]
         fixUnknown: true
         simulatedIn: []
         effect: A node that starts with many changes in the Raft log may not serve some configurations that its database has.
-        chaos: [{invariant: configurations, code: hidden-after-start}, {invariant: read-back, code: hidden-after-start}]
-        sources: [measured on 2.5.1, "the source of 2.5.1, DumpService.dumpAllConfigInfoOnStartup"]
+        scenario: kill-all
+        chaos:
+          - checks: [chaos.configurations]
+            symptoms:
+              - code: hidden-after-start
+                where:
+                  data: [configurations]
+                  fault: [restart-of-all]
+                  written: [before]
+                  given: [other-nodes-right]
+                  wrong: [missing]
+                  lasts: to-the-end
+              - code: hidden-after-start
+                where:
+                  data: [configurations]
+                  fault: [restart]
+                  written: [before, during]
+                  given: [on-line-2.5, serves-missed-writes]
+                  wrong: [missing]
+                  lasts: to-the-end
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: hidden-after-start
+                where:
+                  data: [configurations, gray-releases]
+                  fault: [restart-of-all]
+                  written: [before, during]
+                  read: [get-config, get-tagged, poll]
+                  wrong: [missing]
+                  lasts: to-the-end
+              - code: hidden-after-start
+                where:
+                  data: [configurations, gray-releases]
+                  fault: [restart]
+                  written: [before, during]
+                  given: [on-line-2.5, serves-missed-writes]
+                  read: [get-config, get-tagged, poll]
+                  wrong: [missing]
+                  lasts: to-the-end
+        sources: [measured on 2.5.1, "the source of 2.3.0 to 2.5.1, where DumpService clears the files of the cache, and ConfigCacheService writes only a changed content"]
       - id: not-found-during-change
         versions: [3.0.0..3.2.2]
         fixUnknown: true
         simulatedIn: []
         effect: A read over HTTP v3 answers that a configuration does not exist if the node needs more than 10 ms to store a change of it.
-        chaos: [{invariant: configurations, code: missing-during-change}]
+        scenario: steady
+        chaos:
+          - checks: [chaos.configurations]
+            symptoms:
+              - code: missing-during-change
+                where:
+                  given: [near-change, over-v3]
+                  wrong: [missing]
+                  nodes: all
+                  lasts: one-read
         workaround: Repeat such a read, or read over gRPC.
         sources:
           - measured on 3.2.2; ConfigOpenApiController of 3.0.0 to 3.2.2
@@ -503,7 +978,11 @@ requirements:
         alsoFails: [config.cas-conflict.v1, config.cas-conflict.v2, config.cas-conflict.v3, config.cas-conflict.grpc,
           config.cas-one-winner.v1, config.cas-one-winner.v2, config.cas-one-winner.v3, config.cas-one-winner.grpc,
           config.cas-conflict-silent.listener-v1, config.cas-conflict-silent.listener-grpc]
-        chaos: [{invariant: compare-and-set, code: loser-served}]
+        scenario: steady
+        chaos:
+          - checks: [chaos.compare-and-set]
+            symptoms:
+              - code: loser-served
         explore: [{differences: '(get-config|notifications)\..*', steps: 'publish\.\w+\([^)]*cas='}]
         workaround: Publish the configuration again.
         sources:

@@ -34,20 +34,13 @@ type Defect struct {
 	Severe bool
 	// Chaos says how the defect shows in chaos runs.
 	Chaos []Symptom
+	// Scenario names a scenario of chaos runs that can show the defect. Without Chaos, a cluster does not recover from that scenario,
+	// which then runs only on request.
+	Scenario string
 	// Exemptions say how it shows in the sweep and in explore.
 	Exemptions Exemptions
 	// Workaround says what an operator can do without another release. It can be empty.
 	Workaround string
-}
-
-// Symptom is a violation of an invariant in chaos runs. With only a scenario, it stands for a cluster that does not recover from that
-// scenario, which then runs only on request.
-type Symptom struct {
-	Invariant string `yaml:"invariant"`
-	// Code is the reason code of the violation. Violations with other codes are not excused.
-	Code string `yaml:"code"`
-	// Scenario is empty for all.
-	Scenario string `yaml:"scenario"`
 }
 
 // defect converts the entry of a requirement.
@@ -58,12 +51,8 @@ func (e defectEntry) defect(r Requirement, variants []string, p *problems) Defec
 	d.Workaround = e.Workaround
 	d.Exemptions = e.Exemptions
 	e.Exemptions.check("defect "+e.ID, p)
-	d.Chaos = e.Chaos
-	for _, s := range e.Chaos {
-		if (s.Invariant == "") != (s.Code == "") || s == (Symptom{}) {
-			p.add("defect %s: chaos: expected an invariant with a code, or only a scenario, found %+v", e.ID, s)
-		}
-	}
+	d.Chaos = e.symptoms(p)
+	d.Scenario = e.Scenario
 	d.FixSource = e.FixSource
 	d.checkFixSource(p)
 	d.Only = e.Only

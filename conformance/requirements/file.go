@@ -94,8 +94,9 @@ type defectEntry struct {
 	Only []Condition `yaml:"only"`
 	// Severe is true if the checks can fail with open access, or with data that a read lacks. Otherwise the defect excuses neither.
 	Severe bool `yaml:"severe"`
-	// Chaos says how the defect shows in chaos runs.
-	Chaos []Symptom `yaml:"chaos"`
+	// Chaos has the rules by which the defect excuses violations of chaos runs, and Scenario names a scenario that can show it.
+	Chaos    []chaosRule `yaml:"chaos"`
+	Scenario string      `yaml:"scenario"`
 	// Exemptions are the keys sweep and explore, which say how the defect shows there.
 	Exemptions Exemptions `yaml:",inline"`
 	// Workaround says what an operator can do without another release.

@@ -457,7 +457,28 @@ requirements:
         simulatedIn: []
         effect: If the first health check after a restart precedes the loading of the settings, persistent instances whose cluster has other health checks than TCP are listed as unhealthy for about 10 s, or for good if their cluster has no health check that could correct that.
         checks: [restart]
-        chaos: [{invariant: persistent-health, code: unhealthy-after-start}, {invariant: read-back, code: unhealthy-after-start}]
+        scenario: kill-all
+        chaos:
+          - checks: [chaos.persistent-health]
+            symptoms:
+              - code: unhealthy-after-start
+                where:
+                  data: [health]
+                  fault: [restart-of-any]
+                  given: [began-after-start, began-in-recovery, without-checks]
+                  wrong: [unhealthy]
+                  nodes: all
+                  lasts: to-the-end
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: unhealthy-after-start
+                where:
+                  data: [persistent-instances]
+                  writes: [set-health]
+                  fault: [restart-of-any]
+                  wrong: [healthy, valid, healthyInstanceCount]
+                  nodes: all
+                  lasts: for-good
         workaround: Register such instances again.
         sources:
           - alibaba/nacos#15477

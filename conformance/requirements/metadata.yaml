@@ -258,7 +258,29 @@ requirements:
           A node that starts from a Raft snapshot, or catches up by one, can list an instance without the weight and metadata that
           an operator has set, until its service changes.
         workaround: The values are still stored, and need no rollback. Repair the lists after each start of a node.
-        chaos: [{invariant: metadata, code: hidden-after-snapshot}, {invariant: read-back, code: hidden-after-snapshot}]
+        scenario: restart
+        chaos:
+          - checks: [chaos.metadata]
+            symptoms:
+              - code: hidden-after-snapshot
+                where:
+                  data: [metadata]
+                  fault: [start-from-snapshot]
+                  written: [before]
+                  given: [began-in-recovery, instance-listed, was-right]
+                  wrong: [missing]
+                  nodes: all
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: hidden-after-snapshot
+                where:
+                  data: [persistent-instances, ephemeral-instances]
+                  writes: [update|update-partly|update-metadata]
+                  fault: [start-from-snapshot, catch-up-by-snapshot]
+                  written: [before, during]
+                  wrong: [weight, enabled, metadata]
+                  nodes: all
+                  lasts: to-the-end
         sources: [measured on 2.5.1 and 3.2.2, NamingMetadataManager.loadInstanceMetadataSnapshot is the same from 2.0.0 to the snapshot of 3.3]
     sources:
       - nacos 2.5.1 naming/core/v2/metadata/InstanceMetadataProcessor.java:88

@@ -64,7 +64,7 @@ func (r *Run) newClient(it *item, names operations.Variables, random *rand.Rand)
 	recorded := Item{
 		Number: c.number, Name: it.name, Writes: it.operations(), Area: it.area.Name, Delay: it.delay(), IsUnwritten: len(it.steps()) == 0,
 		IsEphemeral: it.needsHeartbeats() || it.needsConnection(), IsPersistent: slices.ContainsFunc(it.steps(), testcase.Step.IsPersistent),
-		HasNewConnection: slices.ContainsFunc(it.steps(), reconnects),
+		HasNewConnection: slices.ContainsFunc(it.steps(), reconnects), Recipe: it.recipe,
 	}
 	for _, s := range it.reads {
 		key := keyOf(s)

@@ -35,17 +35,30 @@ type Result struct {
 	UnansweredAt int
 	// HasComparedWrites is true if some answer of a node was compared with the answer to an acknowledged write.
 	HasComparedWrites bool
+	// HasNoItems is true if the cluster could not get the item that the run should have copied.
+	HasNoItems bool
 }
 
 // Evaluate compares the answers of the nodes.
 func (r *Recording) Evaluate(c Conditions) Result {
 	e := &evaluation{Conditions: c, nodes: r.plan.Nodes}
+	e.result.HasNoItems = r.plan.HasCopies && len(r.items) == 0
 	for _, it := range r.items {
 		e.examineItem(it)
 	}
 
 	slices.SortStableFunc(e.result.Findings, func(a, b Finding) int { return cmp.Compare(a.From, b.From) })
 	return e.result
+}
+
+// Copies returns the number of copied items, or 0 for a run with all items.
+func (r *Recording) Copies() (count int) {
+	for _, it := range r.items {
+		if r.plan.HasCopies && it.Recipe != (reports.Recipe{}) {
+			count++
+		}
+	}
+	return count
 }
 
 type evaluation struct {
@@ -237,10 +250,12 @@ func (e *evaluation) compareWith(p period, expected entry) {
 	// If all other nodes differ from the writer, the writer may be the node that is wrong.
 	isWriterAlone := len(wrongNodes) == e.nodes-1 && !wrongNodes[expected.Node]
 	for _, f := range found {
-		f.IsOnlyNode = nodesWithDigest[f.digest] == 1
+		f.WrongNodes = nodesWithDigest[f.digest]
 		if isWriterAlone {
 			f.Suspects = append(f.Suspects, expected.Node)
 		}
+
+		f.IsForGood = p.outlastsRefresh(f)
 		e.result.Findings = append(e.result.Findings, f)
 	}
 }
@@ -338,12 +353,24 @@ func (e *evaluation) compareNodes(p period) {
 				finding.From = since
 				finding.Suspects = append(finding.Suspects, a.Node)
 				finding.IsLasting = true
+				finding.IsForGood = p.outlastsRefresh(finding)
+				finding.WrongNodes = p.nodesEndingWith(b)
+				finding.OpposedNodes = p.nodesEndingWith(a)
 
 				e.result.Findings = append(e.result.Findings, finding)
 				isReported[digests] = true
 			}
 		}
 	}
+}
+
+func (p period) nodesEndingWith(answer entry) (count int) {
+	for _, answers := range p.answers {
+		if len(answers) > 0 && answers[len(answers)-1].Digest == answer.Digest {
+			count++
+		}
+	}
+	return count
 }
 
 func sameAs(r entry) func(entry) bool {
@@ -368,6 +395,10 @@ func (e *evaluation) findNotShown(it *itemRecording, w *entry, expected map[stri
 	answer := expected[keys[0]]
 	finding := newFinding(NotShown, period{item: it, key: keys[0], write: w}, answer, answer)
 	finding.IsLasting = true
+	finding.Wrong = []string{reports.WrongNotShown}
+	if !isUnchanged {
+		finding.Wrong = []string{reports.WrongMissing}
+	}
 	e.result.Findings = append(e.result.Findings, finding)
 }
 

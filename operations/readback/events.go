@@ -35,6 +35,8 @@ type planned struct {
 	// Writes and Reads are the operations that the run tries.
 	Writes []string `json:"writes"`
 	Reads  []string `json:"reads"`
+	// HasCopies is true if all items are copies of one item.
+	HasCopies bool `json:"copies,omitempty"`
 	// Omitted has the reason for each other operation.
 	Omitted map[string]string `json:"omitted,omitempty"`
 }
@@ -45,6 +47,8 @@ type Item struct {
 	// Name says which writes make the item.
 	Name string `json:"name"`
 	Area string `json:"area"`
+	// Recipe makes the item again. A shared state has none, and neither have the items of a release up to 0.9.0.
+	Recipe reports.Recipe `json:"recipe,omitzero"`
 	// Writes are the operations of those writes, in their order.
 	Writes []string `json:"writes,omitempty"`
 	// IsEphemeral is true if the item lives only as long as its client. IsPersistent is true if it has a persistent instance.
@@ -83,6 +87,8 @@ type operation struct {
 
 	IsAcknowledged bool `json:"acknowledged,omitempty"`
 	MustShow       bool `json:"mustShow,omitempty"`
+	// IsRefresh is true for the registration with which the run changes a service at its end.
+	IsRefresh bool `json:"refresh,omitempty"`
 	// KeepsItem is true for a write that is no deletion.
 	KeepsItem bool `json:"keepsItem,omitempty"`
 	// Lifetime, unless 0, is how long after the first write of the item its service is certain to exist, if no write follows this write.

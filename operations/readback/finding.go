@@ -34,8 +34,12 @@ type Finding struct {
 	MayExpire bool
 	// MayBeCreatedAgain is true if the service of the item may have expired before the last write.
 	MayBeCreatedAgain bool
-	// IsOnlyNode is true if no other node has given this wrong answer.
-	IsOnlyNode bool
+	// WrongNodes counts the nodes that have given this wrong answer. OpposedNodes is that count for the second suspect.
+	WrongNodes, OpposedNodes int
+	// Wrong has the ways in which the answer is wrong, as reports.Signature names them.
+	Wrong []string
+	// IsForGood is true if the wrong values have stayed although the run has changed their service at its end.
+	IsForGood bool
 	// From is the time of the first wrong answer. IsLasting is true if the node has not given the expected answer afterwards.
 	From      time.Duration
 	IsLasting bool
@@ -65,7 +69,7 @@ type Finding struct {
 func newFinding(code string, p period, expected, found entry) Finding {
 	f := Finding{
 		Code: code, Item: p.item.Item, Read: p.key, Node: found.Node, From: found.event.Sent, IsRefused: found.Digest == refused,
-		Suspects: []int{found.Node}, MayExpire: p.mayExpire(),
+		Suspects: []int{found.Node}, MayExpire: p.mayExpire(), WrongNodes: 1, OpposedNodes: 1, Wrong: p.waysOfBeingWrong(expected, found),
 		digest: found.Digest, comparedWith: expected.Node, expectsRefusal: expected.Digest == refused,
 	}
 	if !f.IsRefused && !f.expectsRefusal {

@@ -8,12 +8,15 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/operations"
 	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // item is the plan for some data with its own names.
 type item struct {
 	name string
 	area *operations.Area
+	// recipe is what a scenario file needs to make the item again.
+	recipe reports.Recipe
 	// needs names a state that several items share, or is empty.
 	needs string
 	// state creates the data that the first write meets. readBackOfState shows the last write of that state.
@@ -36,6 +39,8 @@ type write struct {
 	mustShow bool
 	// isLast is true if no write follows in the same phase.
 	isLast bool
+	// isRefresh is true for the write of refreshService.
+	isRefresh bool
 }
 
 func (it *item) add(w write) {

@@ -9,9 +9,11 @@ import (
 	"maps"
 	"math/rand/v2"
 	"slices"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/operations"
 	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // Phase is the time of a write, relative to the faults.
@@ -145,13 +147,18 @@ func (p *planner) firstFitting(cases []*testcase.Case, phase Phase) *item {
 
 func (p *planner) itemOf(c *testcase.Case, phase Phase) *item {
 	it := p.inState(c)
-	it.name = c.Route.ID()
-	if c.Name != testcase.Ordinary {
-		it.name += " " + c.Name
-	}
+	it.name = nameOf(c)
+	it.recipe = reports.Recipe{Write: it.name, When: phaseNames[phase]}
 
 	it.add(write{Step: c.Step(), readBack: readBackOf(c), phase: phase, mustShow: true})
 	return it
+}
+
+func nameOf(c *testcase.Case) string {
+	if c.Name == testcase.Ordinary {
+		return c.Route.ID()
+	}
+	return c.Route.ID() + " " + c.Name
 }
 
 // inState returns an item with the data that a case meets.
@@ -182,6 +189,7 @@ func (p *planner) changeOfServer(cases []*testcase.Case) *item {
 	it := &item{name: cases[0].Route.Name, area: cases[0].Route.Area}
 	for i, routes := range groupBy(cases, func(c *testcase.Case) string { return c.Name }) {
 		c := routes[p.random.IntN(len(routes))]
+		it.recipe = reports.Recipe{Write: nameOf(c), When: phaseNames[Before]}
 		readBack := readBackOf(c)
 		it.add(write{Step: c.Step(), readBack: readBack, phase: min(Phase(i), During), mustShow: true})
 	}
@@ -219,6 +227,8 @@ func (p *planner) addNextWrite(it *item, phase Phase, isChosen func(*testcase.Ca
 
 		extended := *it
 		extended.name += ", then " + c.Route.ID()
+		extended.recipe.Then = c.Route.ID()
+		extended.recipe.When = phaseNames[phase]
 		extended.needs = cmp.Or(it.needs, c.Route.Needs)
 		extended.add(write{Step: next.Step(), readBack: readBackOf(&next), phase: phase})
 		if extended.fits(phase) {
@@ -237,7 +247,7 @@ func (p *planner) itemsOfReads() (all []*item) {
 	return all
 }
 
-func stateOf(c *testcase.Case) string { return c.Route.Area.Name + " " + c.State }
+func stateOf(c *testcase.Case) string { return strings.TrimSpace(c.Route.Area.Name + " " + c.State) }
 
 // sampleOfReads is itemsOfReads with one route of each operation. Half of the states get a second item with a further write, which no
 // cache may miss. The first item stays unchanged, because the answer after a write becomes the expected answer, and hides what all nodes have lost.
@@ -296,6 +306,7 @@ func (p *planner) mayWrite(s testcase.Step) bool {
 func (p *planner) itemToRead(cases []*testcase.Case) *item {
 	it := p.inState(cases[0])
 	it.name = "the state " + cmp.Or(cases[0].State, "of the server") + " in the area " + it.area.Name
+	it.recipe = reports.Recipe{State: stateOf(cases[0]), When: phaseNames[Before]}
 
 	for _, c := range cases {
 		it.addReads([]testcase.Step{c.Step()})

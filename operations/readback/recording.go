@@ -25,6 +25,8 @@ type itemRecording struct {
 	Item
 	writes []entry
 	reads  map[string][]entry
+	// refreshed has the reads after the run has changed the service of the item.
+	refreshed map[string][]entry
 	// end is the last moment at which the item has certainly existed.
 	end time.Duration
 }
@@ -55,6 +57,7 @@ func Decode(events []reports.Event) (*Recording, error) {
 			completeRepetitions(reads)
 			slices.SortStableFunc(reads, func(a, b entry) int { return cmp.Compare(a.event.Sent, b.event.Sent) })
 		}
+		it.setAsideRefresh()
 	}
 	return r, nil
 }

@@ -42,6 +42,8 @@ type Options struct {
 	Seed uint64
 	// Snapshot, if not nil, is the first Raft snapshot of the scenario.
 	Snapshot *Snapshot
+	// Copies, if not nil, replaces the items.
+	Copies *Copies
 }
 
 // Snapshot says when the nodes write a Raft snapshot.
@@ -100,9 +102,12 @@ func Start(ctx context.Context, o Options, rec Recorder) *Run {
 	})
 	p.snapshot = o.Snapshot
 
-	if o.OnlyReads {
+	switch {
+	case o.Copies != nil:
+		r.start(ctx, p, p.copies(*o.Copies))
+	case o.OnlyReads:
 		r.start(ctx, p, p.itemsOfReads())
-	} else {
+	default:
 		r.start(ctx, p, append(p.sampleOfReads(), p.itemsOfWrites()...))
 	}
 	return r
@@ -209,7 +214,7 @@ func (r *Run) recordPlan(p *planner) {
 		return slices.Compact(all)
 	}
 
-	plan := planned{Nodes: len(r.nodes), Reads: names(p.reads), Omitted: p.omitted}
+	plan := planned{Nodes: len(r.nodes), Reads: names(p.reads), Omitted: p.omitted, HasCopies: r.options.Copies != nil}
 	if !r.options.OnlyReads {
 		plan.Writes = names(p.writes)
 	}
@@ -290,6 +295,7 @@ func (r *Run) ReadAfterFaults(ctx context.Context) {
 	r.writing[After].Wait()
 	r.awaitReplication(ctx)
 	r.readAll(ctx, r.allReads())
+	r.refreshServices(ctx)
 }
 
 func (r *Run) awaitReplication(ctx context.Context) {

@@ -62,7 +62,7 @@ func (c *client) write(ctx context.Context, n *node, w write, before map[string]
 
 	c.parent.rec.Record(reports.KindRequest, eventWrite, answer.sent, answer.received, operation{
 		Item: c.number, Node: n.index, Step: w.Route.ID(), IsAcknowledged: outcome == compare.Accepted, MustShow: w.mustShow, Before: before,
-		KeepsItem: w.Route.Effect != operations.Deletes, Lifetime: lifetime, exchange: c.printable(answer.exchange),
+		KeepsItem: w.Route.Effect != operations.Deletes, IsRefresh: w.isRefresh, Lifetime: lifetime, exchange: c.printable(answer.exchange),
 	})
 
 	c.mu.Lock()

@@ -5,6 +5,7 @@ import (
 	"go/parser"
 	"go/token"
 	"io/fs"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -27,8 +28,25 @@ func TestReasonCodes(t *testing.T) {
 		}
 	}
 
+	s.codes = append(s.codes, codesOfCatalogue(t)...)
 	slices.Sort(s.codes)
 	golden.Check(t, "codes.txt", []byte(strings.Join(slices.Compact(s.codes), "\n")+"\n"))
+}
+
+// codesOfCatalogue returns the codes in the rules for chaos runs. It reads the files, because their package imports this package.
+func codesOfCatalogue(t *testing.T) (codes []string) {
+	files, _ := filepath.Glob("../../conformance/requirements/*.yaml")
+	for _, file := range files {
+		content, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		for _, match := range regexp.MustCompile(`(?m)^ +- code: ([a-z-]+)$`).FindAllSubmatch(content, -1) {
+			codes = append(codes, string(match[1]))
+		}
+	}
+	return codes
 }
 
 func parseSources(t *testing.T, folders ...string) (files []*ast.File) {

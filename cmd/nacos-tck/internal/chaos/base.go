@@ -67,7 +67,7 @@ func (f *Flags) checkBase(ctx context.Context) error {
 		return nil
 	}
 
-	for number := 1; number <= chaos.MostBaseRuns && f.Out != ""; number++ {
+	for number := chaos.RunOfCopies; number <= chaos.MostBaseRuns && f.Out != ""; number++ {
 		log := filepath.Join(f.outOfBase(number), reports.LogFile)
 		if _, err := os.Stat(log); err == nil {
 			return exit.Usage("--out: expected a directory without an earlier run, found %s: name another directory or remove that run", log)
@@ -85,7 +85,15 @@ func (f *Flags) outOfBase(number int) string {
 	if f.Out == "" {
 		return ""
 	}
-	return filepath.Join(f.Out, "base", strconv.Itoa(number))
+	return filepath.Join(f.Out, "base", folderOf(number))
+}
+
+// folderOf names the results of a further run.
+func folderOf(number int) string {
+	if number == chaos.RunOfCopies {
+		return "copies"
+	}
+	return strconv.Itoa(number)
 }
 
 // commandWithTarget adds the flags of the servers to a command, without secrets.
@@ -123,17 +131,16 @@ func (f *Flags) baseOf(c *cobra.Command) *chaos.Base {
 	return &chaos.Base{Name: name, Run: run, Notify: cli.Notifier(c)}
 }
 
-// againOf returns nil unless the run has a control, can start further clusters, and has time for them.
+// againOf returns nil unless the run can start further clusters, and has time for them.
 func (f *Flags) againOf(c *cobra.Command, o chaos.Options) *chaos.Again {
-	hasControl := o.Base != nil || o.Earlier != nil || c.Flags().Changed("expectations")
-	if !hasControl || !f.Target.IsOwned() || o.Budget > 0 {
+	if !f.Target.IsOwned() || o.Budget > 0 {
 		return nil
 	}
 
 	run := func(_ context.Context, number int, o chaos.Options) (*reports.Run, error) {
 		again := *f
 		if f.Out != "" {
-			again.Out = filepath.Join(f.Out, "again", strconv.Itoa(number))
+			again.Out = filepath.Join(f.Out, "again", folderOf(number))
 		}
 
 		run, err := again.runFurther(c, o, "again: ")
@@ -142,7 +149,7 @@ func (f *Flags) againOf(c *cobra.Command, o chaos.Options) *chaos.Again {
 		}
 		return run, nil
 	}
-	return &chaos.Again{Run: run, Notify: cli.Notifier(c)}
+	return &chaos.Again{Run: run, Notify: cli.Notifier(c), HasExpectations: c.Flags().Changed("expectations")}
 }
 
 // runFurther starts clusters as for the main run. It prints no report, and writes no expectations.

@@ -152,7 +152,7 @@ func runOne(ctx context.Context, o chaos.Options, s scenario.Scenario) (run *rep
 }
 
 func (f *Flags) showCounterexample(c *cobra.Command, found *chaos.Counterexample) error {
-	file, err := found.Scenario.File()
+	file, err := scenario.File(found.Scenario)
 	if err == nil && f.Out != "" {
 		err = os.WriteFile(filepath.Join(f.Out, counterexampleFile), file, 0o644)
 	}

@@ -182,7 +182,10 @@ func (f *Flags) Run(c *cobra.Command, o chaos.Options) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(captures.finish(run, o.Cluster), f.Save(run, f.renewed(run, o)), f.saveMore(run), cli.PrintRun(c, run)); err != nil {
+
+	// These files come first, because the reports name them.
+	filesErr := errors.Join(captures.finish(run, o.Cluster), f.saveReproductions(run, o.Scenarios))
+	if err := errors.Join(filesErr, f.Save(run, f.renewed(run, o)), f.saveMore(run), cli.PrintRun(c, run)); err != nil {
 		return err
 	}
 	for _, step := range f.NextSteps(run) {

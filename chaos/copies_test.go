@@ -1,0 +1,118 @@
+package chaos_test
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+func TestAFindingComesWithAScenarioThatRepeatsIt(t *testing.T) {
+	testenv.Long(t)
+	testenv.Repetitive(t)
+	t.Parallel()
+	g := NewWithT(t)
+
+	broken := threeNodes
+	broken.Defect = omitting(behaviour.StoredPersistentInstances)
+	restart := shipped(t, "restart")
+	run := simulate(t, broken, restart, withReadBack, asRelease("2.5.1"), func(o *chaos.Options) {
+		o.Again = &chaos.Again{Run: buildWith(broken.Defect)}
+	})
+
+	g.Expect(run.Exit).To(Equal(reports.ExitFailed))
+	g.Expect(run.Findings[0].Title).To(Equal("After a restart from a Raft snapshot, a node lacks persistent instances"), console(run))
+	g.Expect(run.Findings[0].Checks).To(ContainElements("chaos.persistent-instances.restart", "chaos.read-back.restart"))
+	g.Expect(run.Copies[0].New).To(Equal(reports.Frequency{Shown: 24, Of: 24}), console(run))
+
+	file, err := scenario.File(chaos.Reproductions(run, []scenario.Scenario{restart})[0].Scenarios...)
+	g.Expect(err).To(Succeed())
+	saved, err := scenario.Parse("1.yaml", file)
+	g.Expect(err).To(Succeed())
+	g.Expect(saved).To(HaveExactElements(HaveField("Copies", Not(BeNil()))))
+
+	g.Expect(simulate(t, broken, saved[0], withReadBack).Findings).To(HaveExactElements(HaveField("Title", run.Findings[0].Title)))
+	g.Expect(simulate(t, threeNodes, saved[0], withReadBack).Exit).To(Equal(reports.ExitExpected))
+}
+
+// TestALostUpdateIsNoKnownDefect loses what the defect update-hidden-after-restart only hides.
+func TestALostUpdateIsNoKnownDefect(t *testing.T) {
+	testenv.Long(t)
+	testenv.Repetitive(t)
+	t.Parallel()
+	g := NewWithT(t)
+
+	updates, err := scenario.Parse("updates.yaml", []byte(`scenarios:
+  - name: updates
+    copies: {count: 2, item: {write: update.v1 (persistent), when: before}}
+    steps: [{fault: raft-snapshot}, {fault: stop, nodes: 2, for: 5s}]`))
+	g.Expect(err).To(Succeed())
+
+	servers := threeNodes
+	servers.Defect = omitting(behaviour.StoredInstanceMetadata)
+	run := simulate(t, servers, updates[0], withReadBack, asRelease("2.5.1"))
+
+	g.Expect(run.Exit).To(Equal(reports.ExitFailed), console(run))
+	g.Expect(run.Problems()[0].Sightings).To(HaveEach(HaveField("Violation.Signature.Lasts", reports.ForGood)))
+}
+
+func TestALossIsRareOnlyIfItIsOfAKnownKindAndDoesNotComeAgain(t *testing.T) {
+	testenv.Long(t)
+	testenv.Repetitive(t)
+
+	// The file knows that the server loses services, but only by another read.
+	const file = `known:
+  - checks: [chaos.read-back]
+    mayPass: true
+    reason: a race
+    symptoms:
+      - {code: not-kept, cases: ["durable data of the area naming: describe-service"], where: {wrong: [missing, values], lasts: to-the-end}}
+`
+	path := filepath.Join(t.TempDir(), "known.yaml")
+	NewWithT(t).Expect(os.WriteFile(path, []byte(file), 0o600)).To(Succeed())
+	known, err := fixtures.LoadExpectations(path)
+	NewWithT(t).Expect(err).To(Succeed())
+
+	services, err := scenario.Parse("services.yaml", []byte(`scenarios:
+  - name: services
+    copies: {count: 1, item: {state: naming persistent, read: get-service.v1, when: before}}
+    steps: [{fault: raft-snapshot}, {fault: stop, nodes: 2, for: 5s}]`))
+	NewWithT(t).Expect(err).To(Succeed())
+
+	losing := omitting(behaviour.StoredServices)
+	for name, c := range map[string]struct {
+		expectations []reports.Expectation
+		again        func(*behaviour.Behaviour)
+		decided      string
+		exit         int
+	}{
+		"once, of a known kind": {known.Reports(), nil, "rare: 0 of 2 times", reports.ExitExpected},
+		"once, of a new kind":   {nil, nil, "failed: 1 of 1 times", reports.ExitFailed},
+		"again in its copies":   {known.Reports(), losing, "failed: 24 of 24 times", reports.ExitFailed},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			g := NewWithT(t)
+
+			servers := threeNodes
+			servers.Defect = losing
+			run := simulate(t, servers, services[0], withReadBack, func(o *chaos.Options) {
+				o.Expectations = c.expectations
+				o.Again = &chaos.Again{Run: buildWith(c.again), HasExpectations: true}
+			})
+
+			g.Expect(run.Suspects).To(HaveLen(1), console(run))
+			g.Expect(run.Suspects[0].Evidence()).To(HavePrefix(c.decided), console(run))
+			g.Expect(run.Exit).To(Equal(c.exit))
+			g.Expect(detailsOfTopic(run, "rare-losses") != nil).To(Equal(c.exit == reports.ExitExpected))
+		})
+	}
+}

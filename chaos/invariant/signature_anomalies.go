@@ -1,0 +1,208 @@
+package invariant
+
+import (
+	"bytes"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// This file has the signatures of anomalies.
+
+func (e examination) explainAnomaly(a history.Anomaly) explanation {
+	read := a.First()
+	w := wrongNode{node: read.Node, read: history.Period{From: read.Start, To: read.End}}
+	if read.Write != nil {
+		w.write = &history.Period{From: read.Write.Start, To: read.Write.End}
+		w.writer = read.Write.Node
+	}
+
+	w.signature = reports.Signature{
+		Data: dataOf(read.Kind), Read: reports.Words(requestOf(read.Entry)), Wrong: reports.Words(wayOf(a)),
+		Nodes: e.countOfNodes(e.nodesSharing(a)), Lasts: lengthOf(a), Given: reports.WordsOf(e.givenOfAnomaly(a)...),
+	}
+	w.givenWith = func(f history.Fault) []string {
+		return wordsThatHold(map[string]bool{
+			"serves-missed-writes": e.lacksOnlySomeConfigurations(f, a),
+			"service-forgotten":    e.hasForgottenService(f, read.Entry),
+		})
+	}
+	return explain(e.name, e.signaturesOf(w, e.Faults))
+}
+
+// dataOf begins with the kind that the read-back would name.
+func dataOf(kind history.Kind) reports.Words {
+	switch {
+	case slices.Contains(ephemeral, kind), kind == history.AnyNodeInstances:
+		return reports.WordsOf(ephemeralData, string(kind))
+	case kind == history.Health:
+		return reports.WordsOf(string(history.PersistentInstances), string(kind))
+	}
+	return reports.Words(kind)
+}
+
+func requestOf(o history.Entry) string {
+	switch {
+	case o.IsWrite():
+		return reports.RequestWrite
+	case isOfNode(o) || o.Outcome != history.OK:
+		return "read"
+	case o.Kind == history.Configurations:
+		return reports.RequestListen
+	}
+	return reports.RequestSubscribe
+}
+
+func wayOf(a history.Anomaly) string {
+	read := a.First()
+
+	switch {
+	case read.Outcome != history.OK:
+		return reports.WrongFailure
+	case a.Symptom == history.NotRemoved:
+		return reports.WrongExtra
+	case a.Symptom == history.NotHealthy:
+		return reports.WrongHealth
+	case a.Symptom == history.Changed:
+		return reports.WrongForeign
+	case read.Items[a.Key] == history.Absent:
+		return reports.WrongMissing
+	}
+	return reports.WrongStale
+}
+
+func lengthOf(a history.Anomaly) string {
+	switch {
+	case a.Lasting:
+		return reports.ToTheEnd
+	case len(a.Operations) == 1:
+		return reports.OneRead
+	}
+	return reports.AWhile
+}
+
+// nodesSharing counts the nodes that have the item of an anomaly wrong at the same time. For a lasting anomaly, that time is the end.
+func (e examination) nodesSharing(a history.Anomaly) int {
+	read := a.First()
+	nodes := map[int]bool{}
+
+	for _, other := range e.Anomalies {
+		if other.Key != a.Key || other.First().Name != read.Name || isOfNode(other.First().Entry) != isOfNode(read.Entry) {
+			continue
+		}
+
+		overlaps := other.First().Start <= a.Until && read.Start <= other.Until
+		if (a.Lasting && other.Lasting) || (!a.Lasting && overlaps) {
+			nodes[other.First().Node] = true
+		}
+	}
+	return len(nodes)
+}
+
+func (e examination) givenOfAnomaly(a history.Anomaly) []string {
+	// A node also loads the recent changes of configurations every 30 s.
+	const loadTime = time.Minute
+
+	// A node drops its copy of a client three minutes after the last renewal, and gets it back when the nodes next compare their copies.
+	const copyLifetime, twoComparisons = 3 * time.Minute, 10 * time.Second
+
+	read := a.First()
+	proof, isExceeded := e.Exceeded(e.History, a)
+	answer := read.Answer.Data
+
+	rightNodes := 0
+	if read.Write != nil {
+		rightNodes = e.nodesShowing(*read.Write)
+	}
+	hasWrite := func(isChosen func(history.Entry) bool) bool {
+		return slices.ContainsFunc(e.Writes, func(w history.Entry) bool { return w.Key == a.Key && w.Name == read.Name && isChosen(w) })
+	}
+
+	return wordsThatHold(map[string]bool{
+		"was-right":           a.Symptom == history.Missing || a.Symptom == history.NotHealthy,
+		"never-repaired":      a.Lasting,
+		"never-right":         a.Symptom == history.Stale || a.Symptom == history.NotRemoved,
+		"within-limits":       !isExceeded,
+		"some-node-right":     rightNodes > 0,
+		"other-nodes-right":   rightNodes > 0 && rightNodes == e.Nodes-1,
+		"not-written-here":    !hasWrite(func(w history.Entry) bool { return w.Node == read.Node }),
+		"near-change":         hasWrite(func(w history.Entry) bool { return w.Start <= read.End && read.Start <= w.End+loadTime }),
+		"at-copy-expiry":      read.Write != nil && read.Start >= read.Write.Start+copyLifetime && a.Length() <= twoComparisons,
+		"without-checks":      read.Write != nil && read.Write.Value == history.Unchecked,
+		"over-v3":             bytes.Contains(answer, []byte("/v3/client/cs/config")),
+		"instance-listed":     bytes.Contains(answer, []byte("/instance/list")) && bytes.Contains(answer, []byte(a.Key)),
+		"taken-for-ephemeral": isExceeded && bytes.Contains(proof.Event.Data, []byte("is ephemeral service")),
+	})
+}
+
+// nodesShowing counts the nodes whose last read shows a write.
+func (e examination) nodesShowing(w history.Entry) (count int) {
+	for node := range e.Nodes {
+		last, wasRead := e.lastRead(w.Subject, node)
+		if wasRead && last.Outcome == history.OK && last.Items[w.Key] == w.Value {
+			count++
+		}
+	}
+	return count
+}
+
+// lacksOnlySomeConfigurations reports whether a node has never served a configuration since its start, although it serves others that
+// it has missed meanwhile. A node that serves none of those has not caught up, which is another defect.
+func (e examination) lacksOnlySomeConfigurations(f history.Fault, a history.Anomaly) bool {
+	read := a.First()
+	lacksConfiguration := read.Kind == history.Configurations && read.Write != nil && wayOf(a) == reports.WrongMissing
+	if !lacksConfiguration || !restarts(f, read.Node) || e.nodesShowing(*read.Write) != e.Nodes-1 || e.showsSinceStart(f, read.Node, *read.Write) {
+		return false
+	}
+
+	showsAny := func(isInTime func(history.Entry) bool) bool {
+		return slices.ContainsFunc(e.Writes, func(w history.Entry) bool {
+			return w.Subject == read.Subject && isInTime(w) && e.showsSinceStart(f, read.Node, w)
+		})
+	}
+	isBeforeFault := func(w history.Entry) bool { return w.End < f.Start }
+
+	if f.Kind == cluster.Erase {
+		return showsAny(f.Covers) && showsAny(isBeforeFault)
+	}
+	return (f.Kind == cluster.Kill || f.Kind == cluster.Stop) && showsAny(f.Covers)
+}
+
+// showsSinceStart reports whether a node has shown the value of a write after the fault that has ended the node.
+func (e examination) showsSinceStart(f history.Fault, node int, w history.Entry) bool {
+	return w.Value != history.Absent && slices.ContainsFunc(e.Reads, func(r history.Entry) bool {
+		return r.Subject == w.Subject && r.Node == node && r.Start >= f.Start+f.Undone && r.Items[w.Key] == w.Value
+	})
+}
+
+// hasForgottenService reports whether an erased node has shown no item of a subject since its start, while all other nodes have items.
+// Such a node does not know the service, so it ignores later writes too.
+func (e examination) hasForgottenService(f history.Fault, read history.Entry) bool {
+	if f.Kind != cluster.Erase || !f.Has(read.Node) {
+		return false
+	}
+
+	for node := range e.Nodes {
+		last, wasRead := e.lastRead(read.Subject, node)
+		hasItems := wasRead && hasAnyItem(last)
+		if node != read.Node && !hasItems {
+			return false
+		}
+	}
+
+	return !slices.ContainsFunc(e.Reads, func(r history.Entry) bool {
+		return r.Subject == read.Subject && r.Node == read.Node && r.Start >= f.Start+f.Undone && hasAnyItem(r)
+	})
+}
+
+func hasAnyItem(read history.Entry) bool {
+	for _, value := range read.Items {
+		if value != history.Absent {
+			return true
+		}
+	}
+	return false
+}

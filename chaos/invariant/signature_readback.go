@@ -1,0 +1,148 @@
+package invariant
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+	"github.com/nacos-tck/nacos-tck/operations/readback"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// This file has the signatures of the findings of the read-back.
+
+// explainFinding also tries the view in which the node of the expected answer is wrong, if no further node confirms that answer.
+func (e examination) explainFinding(f readback.Finding) explanation {
+	faults := e.faultsOfReadBack()
+	candidates := e.signaturesOf(e.wrongNodeOf(f, f.Suspects[0], f.WrongNodes, f.Wrong), faults)
+	if len(f.Suspects) < 2 {
+		return explain(ReadBack, candidates)
+	}
+
+	opposed := e.signaturesOf(e.wrongNodeOf(f, f.Suspects[1], f.OpposedNodes, opposite(f.Wrong)), faults)
+
+	// If only one node has some data, the others have more probably missed that data than this node has invented it.
+	isMoreLikely := byLikelihood(opposed[0], candidates[0]) < 0 && !slices.Contains(f.Wrong, reports.WrongMissing)
+	if isMoreLikely {
+		return explain(ReadBack, slices.Concat(opposed, candidates))
+	}
+	return explain(ReadBack, slices.Concat(candidates, opposed))
+}
+
+// faultsOfReadBack leaves out the faults of clients: those of the read-back have connections of their own, which no fault breaks.
+func (e examination) faultsOfReadBack() []history.Fault {
+	return slices.DeleteFunc(slices.Clone(e.Faults), func(f history.Fault) bool { return f.Kind.OfClients() })
+}
+
+// opposite returns how the expected answer differs from the wrong answer.
+func opposite(ways []string) (all []string) {
+	for _, way := range ways {
+		switch way {
+		case reports.WrongMissing:
+			way = reports.WrongExtra
+		case reports.WrongExtra:
+			way = reports.WrongMissing
+		}
+		all = append(all, way)
+	}
+	return all
+}
+
+func (e examination) wrongNodeOf(f readback.Finding, node, wrongNodes int, ways []string) wrongNode {
+	w := wrongNode{node: node, read: history.Period{From: f.From - e.Offset, To: f.From - e.Offset}, writer: f.Writer}
+	if f.Write != "" {
+		w.write = &history.Period{From: f.WrittenAt - e.Offset, To: f.WrittenAt - e.Offset}
+	}
+
+	lasts := reports.AWhile
+	switch {
+	case f.IsForGood:
+		lasts = reports.ForGood
+	case f.IsLasting:
+		lasts = reports.ToTheEnd
+	}
+
+	w.signature = reports.Signature{
+		Data: reports.WordsOf(dataOfFinding(f)...), Writes: reports.WordsOf(f.Item.Writes...), LastWrite: reports.Words(readback.OperationOf(f.Write)),
+		Read: reports.Words(readback.OperationOf(f.Read)), Wrong: reports.WordsOf(ways...), Nodes: e.countOfNodes(wrongNodes), Lasts: lasts,
+		Given: reports.WordsOf(e.givenOfFinding(f)...),
+	}
+	w.givenWith = func(fault history.Fault) []string {
+		// The few writes of the read-back cannot show that a node has caught up. The frequent writes of the other clients can.
+		showsSameDefect := func(a history.Anomaly) bool { return a.First().Node == node && e.lacksOnlySomeConfigurations(fault, a) }
+
+		return wordsThatHold(map[string]bool{
+			"created-around-downtime": f.Write != "" && isAroundDowntime(fault, f.CreatedAt-e.Offset),
+			"serves-missed-writes":    f.Item.Area == operations.ConfigArea && slices.ContainsFunc(e.Anomalies, showsSameDefect),
+			"written-at-load":         e.isWrittenAtLoad(fault, f),
+		})
+	}
+	return w
+}
+
+// dataOfReads has the reads that show other data than the main data of their item.
+var dataOfReads = map[string]string{
+	"list-subscribers": "subscribers", "list-subscribing-clients": "subscribers", "list-subscribed": "subscribers",
+	"list-listeners": "listeners", "list-listened": "listeners",
+	"list-history": "history", "get-history": "history", "get-previous": "history",
+	"get-beta": "gray-releases", "get-tagged": "gray-releases", "get-gray": "gray-releases",
+	"get-capacity": "quotas", "get-group-capacity": "quotas",
+	"get-switches": "switches",
+}
+
+var dataOfAreas = map[string]string{
+	operations.NamingArea:    servicesData,
+	operations.ConfigArea:    string(history.Configurations),
+	operations.NamespaceArea: string(history.Namespaces),
+	operations.AuthArea:      string(history.Accounts),
+}
+
+func dataOfFinding(f readback.Finding) []string {
+	ofRead := dataOfReads[readback.OperationOf(f.Read)]
+
+	switch {
+	case ofRead != "":
+		return []string{ofRead}
+	case f.Item.IsPersistent:
+		return []string{string(history.PersistentInstances)}
+	case f.Item.IsEphemeral && f.Item.Area == operations.NamingArea:
+		return []string{ephemeralData}
+	case dataOfAreas[f.Item.Area] != "":
+		return []string{dataOfAreas[f.Item.Area]}
+	}
+	return []string{"server-state"}
+}
+
+func (e examination) givenOfFinding(f readback.Finding) []string {
+	isOutsideEntries := func(d compare.Difference) bool { return !strings.Contains(d.Path, "[") }
+
+	return wordsThatHold(map[string]bool{
+		"was-right":       f.Code == readback.NotKept,
+		"never-right":     f.Code != readback.NotKept,
+		"write-failed":    f.HasWriteFailed,
+		"may-expire":      f.MayExpire,
+		"created-again":   f.MayBeCreatedAgain || slices.Contains(f.Item.Writes, "delete-service"),
+		"new-connection":  f.Item.HasNewConnection,
+		"only-in-entries": len(f.Differences) > 0 && !slices.ContainsFunc(f.Differences, isOutsideEntries),
+	})
+}
+
+// loadTime is how long after its start a node may load the ephemeral data of another node. A node that finds no other node tries
+// again after 30 s, and serves meanwhile. Source: nacos 2.5.1 core/distributed/distro/task/load/DistroLoadDataTask.java
+const loadTime = 35 * time.Second
+
+// isWrittenAtLoad reports whether a write came soon after the start of all nodes, and its node has lost no write of another moment.
+// A node loads the data once, and that undoes only the writes of about one second.
+func (e examination) isWrittenAtLoad(fault history.Fault, f readback.Finding) bool {
+	isAtOtherMoment := func(other readback.Finding) bool {
+		distance := (other.WrittenAt - f.WrittenAt).Abs()
+		return other.Code == readback.NotShown && other.Item.IsEphemeral && other.Writer == f.Writer && 2*time.Second < distance && distance <= loadTime
+	}
+
+	written := f.WrittenAt - e.Offset
+	isSoonAfterStart := fault.Kind.EndsNodes() && len(fault.Nodes) == e.Nodes && fault.Start <= written && written <= fault.End+loadTime
+	return isSoonAfterStart && !slices.ContainsFunc(e.findings, isAtOtherMoment)
+}

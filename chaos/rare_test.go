@@ -1,0 +1,31 @@
+package chaos
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+func TestWhichLossesAReleaseHasByChance(t *testing.T) {
+	g := NewWithT(t)
+	defects, err := requirements.KnownDefects("2.5.1")
+	g.Expect(err).To(Succeed())
+	c := control{defects: []releaseDefects{{version: "2.5.1", defects: defects}}}
+
+	for name, row := range map[string]struct {
+		signature  reports.Signature
+		isByChance bool
+	}{
+		"the same data and fault, after another write": {reports.Signature{Data: "persistent-instances", Fault: "any,restart", Wrong: "missing"}, true},
+		"without a fault":    {reports.Signature{Data: "persistent-instances", Wrong: "missing"}, false},
+		"other data":         {reports.Signature{Data: "accounts", Fault: "any,restart", Wrong: "missing"}, false},
+		"another way":        {reports.Signature{Data: "persistent-instances", Fault: "any,restart", Wrong: "extra"}, false},
+		"a loss for a cache": {reports.Signature{Data: "persistent-instances", Fault: "any,start-from-snapshot", Wrong: "weight", Lasts: reports.ForGood}, false},
+	} {
+		s := reports.Symptom{Code: "not-kept", Details: &reports.SymptomDetails{Violations: []reports.Violation{{Signature: row.signature}}}}
+		g.Expect(c.isLikeKnownDefect(reports.CheckResult{Requirement: readBackRequirement}, s)).To(Equal(row.isByChance), name)
+	}
+}

@@ -1,0 +1,108 @@
+package readback
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/operations/compare"
+)
+
+// This file tells an outdated cache from a lost update.
+//
+// Nacos answers all reads of instances from a cache, which it computes again only when their service changes. A node that loads a Raft
+// snapshot can fill that cache before it has the updates of operators. A node that has lost those updates gives the same answers.
+// So the run ends with a further instance in each such service, and then reads once more.
+// Source: nacos 2.5.1 naming/core/v2/index/ServiceStorage.java
+
+// updatesOfInstances are the operations whose values Nacos keeps apart from the registration.
+var updatesOfInstances = []string{"update", "update-partly", "update-metadata", "delete-metadata"}
+
+func (r *Run) refreshServices(ctx context.Context) {
+	var refreshing sync.WaitGroup
+	for _, c := range r.clients {
+		if c.mayLackUpdate() {
+			refreshing.Go(func() { c.refreshService(ctx) })
+		}
+	}
+	refreshing.Wait()
+}
+
+func (c *client) mayLackUpdate() bool {
+	isUpdated := slices.ContainsFunc(c.item.operations(), func(name string) bool { return slices.Contains(updatesOfInstances, name) })
+	if !isUpdated || c.item.needsHeartbeats() {
+		return false
+	}
+
+	for _, rd := range c.reads {
+		if rd.isLive() && (rd.differs() || rd.differsFromKept()) {
+			return true
+		}
+	}
+	return false
+}
+
+func (c *client) refreshService(ctx context.Context) {
+	registration := "register port=19 ephemeral=false healthy=false"
+	if c.item.needsConnection() {
+		registration = "register.grpc port=19 connection=refresh"
+	}
+
+	w := write{Step: c.parent.line.Parse([]string{registration})[0], isRefresh: true}
+	isAccepted := false
+	for _, n := range c.parent.nodes {
+		isAccepted = c.write(ctx, c.nodeFor(w.Step, n), w, nil) == compare.Accepted
+		if isAccepted {
+			break
+		}
+	}
+	if !isAccepted || !poll.Sleep(ctx, c.parent.options.Replication) {
+		return
+	}
+
+	for _, rd := range c.reads {
+		for _, n := range c.parent.nodes {
+			rd.at(ctx, n)
+		}
+	}
+}
+
+// setAsideRefresh takes the refresh and all that follows it out of the writes and reads, because the further instance changes the answers.
+func (it *itemRecording) setAsideRefresh() {
+	at := slices.IndexFunc(it.writes, func(w entry) bool { return w.IsRefresh })
+	if at < 0 {
+		return
+	}
+
+	first := it.writes[at]
+	last := it.writes[len(it.writes)-1]
+	it.writes = it.writes[:at]
+	it.refreshed = map[string][]entry{}
+
+	for key, reads := range it.reads {
+		for _, r := range reads {
+			if last.IsAcknowledged && r.event.Sent > last.event.Received && r.Digest != "" {
+				it.refreshed[key] = append(it.refreshed[key], r)
+			}
+		}
+		it.reads[key] = slices.DeleteFunc(reads, func(r entry) bool { return r.event.Received > first.event.Sent })
+	}
+}
+
+// outlastsRefresh reports whether all suspects of a finding were seen to keep their values when the service was refreshed.
+func (p period) outlastsRefresh(f Finding) bool {
+	keeps := func(node int, valueOf func(compare.Difference) string) bool {
+		for _, r := range slices.Backward(p.item.refreshed[p.key]) {
+			if r.Node == node {
+				return slices.ContainsFunc(f.Differences, func(d compare.Difference) bool { return r.Facts[d.Path] != valueOf(d) })
+			}
+		}
+		return false
+	}
+
+	// Each suspect is compared with the answer of the other side.
+	nodeKeeps := keeps(f.Node, func(d compare.Difference) string { return d.Expected })
+	otherKeeps := len(f.Suspects) < 2 || keeps(f.comparedWith, func(d compare.Difference) string { return d.Found })
+	return f.IsLasting && nodeKeeps && otherKeeps
+}
