@@ -47,7 +47,7 @@ func TestEachDefectThatAnUpgradeCanShowIsNamedBeforeTheRollback(t *testing.T) {
 		NewWithT(t).Expect(err).To(Succeed())
 
 		for _, d := range defects {
-			if isTested[d.ID] || (len(d.Chaos) == 0 && !ofRestarts.MatchString(d.ID)) {
+			if isTested[d.ID] || (d.Scenario == "" && !ofRestarts.MatchString(d.ID)) {
 				continue
 			}
 			isTested[d.ID] = true
