@@ -191,6 +191,8 @@ type Reproduction struct {
 	// Number is that of the finding in the report.
 	Number    int
 	Scenarios []scenario.Scenario
+	// Flags are those without which a run of the scenarios would leave out the finding, or excuse it.
+	Flags []string
 }
 
 // Reproductions returns the scenarios for each violation that fails a run. Those are the copies of its item if they have shown it
@@ -216,14 +218,27 @@ func Reproductions(run *reports.Run, scenarios []scenario.Scenario) (all []Repro
 		r := Reproduction{Number: i + 1, Scenarios: []scenario.Scenario{whole}}
 		switch {
 		case !hasCopies || whole.Copies != nil:
+			r.Flags = flagsForStrict(finding.Checks[0], name)
 		case tried < 0:
 			r.Scenarios = []scenario.Scenario{one.scenario, whole}
 		case run.Copies[tried].New.Shown > 0:
 			r.Scenarios = []scenario.Scenario{one.scenario}
 		}
+
+		if run.Selection.Defects {
+			r.Flags = append(r.Flags, "--defects")
+		}
 		all = append(all, r)
 	}
 	return all
+}
+
+// flagsForStrict selects an invariant that a default run leaves out.
+func flagsForStrict(c reports.CheckResult, area string) []string {
+	if i, _ := invariantOf(c); i.Tier != "strict" {
+		return nil
+	}
+	return []string{"--select", c.Requirement + "." + area}
 }
 
 // copiesStatements says how often the copies have shown each finding.

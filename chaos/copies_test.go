@@ -1,6 +1,7 @@
 package chaos_test
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"testing"
@@ -64,6 +65,55 @@ func TestALostUpdateIsNoKnownDefect(t *testing.T) {
 	g.Expect(run.Problems()[0].Sightings).To(HaveEach(HaveField("Violation.Signature.Lasts", reports.ForGood)))
 }
 
+// oneService is a short scenario in which a node that omits services from its snapshots loses one item.
+func oneService(t *testing.T) scenario.Scenario {
+	found, err := scenario.Parse("services.yaml", []byte(`scenarios:
+  - name: services
+    copies: {count: 1, item: {state: naming persistent, read: get-service.v1, when: before}}
+    steps: [{fault: raft-snapshot}, {fault: stop, nodes: 2, for: 5s}]`))
+	NewWithT(t).Expect(err).To(Succeed())
+
+	return found[0]
+}
+
+func TestTheOldBuildGetsTheSameCopies(t *testing.T) {
+	testenv.Long(t)
+	testenv.Repetitive(t)
+
+	losing := omitting(behaviour.StoredServices)
+	for name, c := range map[string]struct {
+		// inCopies is the defect of the old build. Its whole scenarios show none, as with a rare race.
+		inCopies func(*behaviour.Behaviour)
+		says     string
+		exit     int
+	}{
+		"it has the race too": {losing, "24 of 24 copies; old build 24 of 24", reports.ExitExpected},
+		"it has not":          {nil, "24 of 24 copies; old build 0 of 24", reports.ExitFailed},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			g := NewWithT(t)
+
+			old := func(ctx context.Context, number int, o chaos.Options) (*reports.Run, error) {
+				if number == chaos.RunOfCopies {
+					return buildWith(c.inCopies)(ctx, number, o)
+				}
+				return &reports.Run{}, nil
+			}
+
+			servers := threeNodes
+			servers.Defect = losing
+			run := simulate(t, servers, oneService(t), withReadBack, func(o *chaos.Options) {
+				o.Base = &chaos.Base{Name: "main", Run: old}
+				o.Again = &chaos.Again{Run: buildWith(losing)}
+			})
+
+			g.Expect(detailsOfTopic(run, "copies")).To(HaveExactElements(HaveSuffix(c.says)))
+			g.Expect(run.Exit).To(Equal(c.exit), console(run))
+		})
+	}
+}
+
 func TestALossIsRareOnlyIfItIsOfAKnownKindAndDoesNotComeAgain(t *testing.T) {
 	testenv.Long(t)
 	testenv.Repetitive(t)
@@ -79,12 +129,6 @@ func TestALossIsRareOnlyIfItIsOfAKnownKindAndDoesNotComeAgain(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "known.yaml")
 	NewWithT(t).Expect(os.WriteFile(path, []byte(file), 0o600)).To(Succeed())
 	known, err := fixtures.LoadExpectations(path)
-	NewWithT(t).Expect(err).To(Succeed())
-
-	services, err := scenario.Parse("services.yaml", []byte(`scenarios:
-  - name: services
-    copies: {count: 1, item: {state: naming persistent, read: get-service.v1, when: before}}
-    steps: [{fault: raft-snapshot}, {fault: stop, nodes: 2, for: 5s}]`))
 	NewWithT(t).Expect(err).To(Succeed())
 
 	losing := omitting(behaviour.StoredServices)
@@ -104,7 +148,7 @@ func TestALossIsRareOnlyIfItIsOfAKnownKindAndDoesNotComeAgain(t *testing.T) {
 
 			servers := threeNodes
 			servers.Defect = losing
-			run := simulate(t, servers, services[0], withReadBack, func(o *chaos.Options) {
+			run := simulate(t, servers, oneService(t), withReadBack, func(o *chaos.Options) {
 				o.Expectations = c.expectations
 				o.Again = &chaos.Again{Run: buildWith(c.again), HasExpectations: true}
 			})

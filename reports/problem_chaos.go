@@ -110,7 +110,9 @@ func checksOf(group []Sighting, checks []CheckResult, all []Sighting) (found []C
 		// The reason and the evidence of a check are about its first violation, which can belong to another problem.
 		hasOtherProblems := len(lists.Filter(all, func(s Sighting) bool { return s.Check == c.ID })) > len(own)
 		if hasOtherProblems {
-			shown := slices.IndexFunc(own, func(s Sighting) bool { return strings.HasPrefix(c.Reason, s.Violation.Example) })
+			shown := slices.IndexFunc(own, func(s Sighting) bool {
+				return slices.ContainsFunc(c.Evidence, func(e Evidence) bool { return e.Seq == s.Violation.Seq })
+			})
 			if shown < 0 {
 				c.Evidence = nil
 			}

@@ -169,6 +169,8 @@ type Violation struct {
 	Signature Signature `json:"signature"`
 	// Example is a sentence about the first item.
 	Example string `json:"example"`
+	// Seq is the number of the event with the wrong answer of that example.
+	Seq int `json:"seq"`
 	// Items are the numbers of the items of the read-back. The other invariants have none.
 	Items []int `json:"items,omitempty"`
 	// Recipe makes the first of those items again. It is absent if no scenario can make that item alone.

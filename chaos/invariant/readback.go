@@ -195,6 +195,9 @@ func (e examination) symptomsOf(findings []readback.Finding) (all []reports.Symp
 func (e examination) violationOf(f readback.Finding) reports.Violation {
 	s := e.explainFinding(f).signature
 	v := reports.Violation{Signature: s, Example: e.describeFinding(f), Items: []int{f.Item.Number}, Recipe: f.Item.Recipe, ServerError: e.serverError(s)}
+	if len(f.Evidence) > 0 {
+		v.Seq = f.Evidence[len(f.Evidence)-1].Seq
+	}
 	if v.Recipe.State != "" {
 		v.Recipe.Read, _, _ = strings.Cut(f.Read, " ")
 	}

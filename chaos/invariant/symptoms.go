@@ -38,7 +38,9 @@ func (t tally) add(e examination, s reports.Symptom, a history.Anomaly, proof hi
 	}
 
 	t[s].items[itemOf(a)] = t[s].items[itemOf(a)] || a.Lasting
-	addViolation(&t[s].details, reports.Violation{Signature: x.signature, Example: e.describe(a, proof).Reason, ServerError: e.serverError(x.signature)})
+	addViolation(&t[s].details, reports.Violation{
+		Signature: x.signature, Example: e.describe(a, proof).Reason, Seq: proof.Answer.Seq, ServerError: e.serverError(x.signature),
+	})
 }
 
 func itemOf(a history.Anomaly) item { return item{a.First().Name, a.Key} }
@@ -100,7 +102,7 @@ func (r rule) countSets(e examination, found tally, isProven func(history.Wrong)
 				for _, a := range anomalies {
 					wrong[itemOf(a)] = true
 					if isTimeless || isProven(a.Operations[len(a.Operations)-1]) {
-						found.add(e, reports.Symptom{Code: code, Case: "added items", Total: set.total(code)}, a, a.First())
+						found.add(e, reports.Symptom{Code: code, Case: "added items", Total: set.total(code)}, a, a.Operations[len(a.Operations)-1])
 					}
 				}
 			}

@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
@@ -26,7 +27,8 @@ func (f *Flags) saveReproductions(run *reports.Run, scenarios []scenario.Scenari
 			return fmt.Errorf("write the scenario of finding %d: %w", r.Number, err)
 		}
 
-		command := f.Target.Command("nacos-tck chaos run " + plaintext.ShellWord(file))
+		words := append([]string{"nacos-tck chaos run", plaintext.ShellWord(file)}, r.Flags...)
+		command := f.Target.Command(strings.Join(words, " "))
 		saved.Details = append(saved.Details, fmt.Sprintf("%d: %s --seed=%d", r.Number, command, run.Seed))
 	}
 
