@@ -150,11 +150,11 @@ func (r Request) HTTP() wire.HTTPRequest {
 		}
 	}
 
-	encoded := r.Form.ApplyToGiven(api.Request{HTTPRequest: sent})
+	encoded := api.Request{HTTPRequest: sent}
 	if sent.Method != http.MethodGet && sent.Body == "" && slices.ContainsFunc(formFields, sent.Query.Has) {
-		return encoded.InForm().HTTPRequest
+		encoded = encoded.InForm()
 	}
-	return encoded.HTTPRequest
+	return r.Form.ApplyToGiven(encoded).HTTPRequest
 }
 
 // Payload returns the body of a gRPC request. A name with a dot is a property of an inner object.
