@@ -140,14 +140,46 @@ func (e estimator[E]) leftOn(phases [][]Scenario[E], untilLoad time.Duration) ti
 	return max(foreground, background)
 }
 
+// overrun returns by which factor the scenarios take longer than planned, at least 1. A plan has the times of a correct server, and a
+// scenario waits longer for each effect that does not come. Scenarios with cases have a pace of their own.
+func (e estimator[E]) overrun() float64 {
+	var planned, taken time.Duration
+	for _, t := range slices.Concat(e.phases...) {
+		state, hasStarted := e.states[t.ID]
+		switch {
+		case !hasStarted || t.Cases != nil:
+		case state.hasEnded:
+			planned += t.Duration
+			taken += state.ended - state.started
+		case e.now-state.started > t.Duration:
+			planned += t.Duration
+			taken += e.now - state.started
+		}
+	}
+
+	if planned == 0 || taken <= planned {
+		return 1
+	}
+	return float64(taken) / float64(planned)
+}
+
 // leftOf returns the rest of one phase.
 func (e estimator[E]) leftOf(phase []Scenario[E]) time.Duration {
 	var rest []Scenario[E]
 	unsent := 0
+	overrun := e.overrun()
+
 	for _, t := range phase {
 		state, hasStarted := e.states[t.ID]
+		planned := t.Duration
+		t.Duration = time.Duration(float64(planned) * overrun)
 		if hasStarted {
 			t.Duration -= e.now - state.started
+		}
+
+		// A scenario that is overdue does not end at once. The longer it is overdue, the longer its rest is likely to be.
+		if hasStarted && t.Cases == nil {
+			t.Duration = max(t.Duration, (e.now-state.started-planned)/2)
 		}
 		if !state.hasEnded && t.Duration > 0 {
 			rest = append(rest, t)
