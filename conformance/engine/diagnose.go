@@ -49,6 +49,8 @@ func (a Asserted) cause() string {
 type Diagnosis struct {
 	reports.Deviation
 	Event reports.EventRef
+	// Trigger is the request or the action whose effect is missing or wrong at that step. It may be nil.
+	Trigger *reports.EventRef
 }
 
 // Survey returns what the function makes of the events of the whole run. It calls the function once for all checks, so all callers
@@ -88,6 +90,9 @@ func (b *evaluation) diagnose(c Check, result reports.Result) reports.Result {
 	if diagnosis.Kind.IsCause() {
 		others := slices.DeleteFunc(slices.Clone(result.Evidence), func(e reports.EventRef) bool { return e == diagnosis.Event })
 		result.Evidence = append([]reports.EventRef{diagnosis.Event}, others...)
+	}
+	if trigger := diagnosis.Trigger; trigger != nil && !slices.Contains(result.Evidence, *trigger) {
+		result.Evidence = append([]reports.EventRef{*trigger}, result.Evidence...)
 	}
 	return b.withLaterFailures(c, result, own)
 }

@@ -315,3 +315,15 @@ func TestAWrappedListHidesNoOtherFailure(t *testing.T) {
 		t.Errorf("expected wrong content that earlier excuses cover, found %+v", found)
 	}
 }
+
+func TestTheEvidenceOfAWrongListBeginsWithTheWrite(t *testing.T) {
+	run := runChanged(t, rewriting(`/v1/ns/instance/list`, `"weight":1`, `"weight":7`), "naming.lifecycle.default-weight.v1")
+
+	var steps []string
+	for _, e := range run.Problems()[0].Checks[0].Evidence {
+		steps = append(steps, e.Name)
+	}
+	if want := []string{"register", "listed"}; !slices.Equal(steps, want) {
+		t.Errorf("expected the evidence %q, found %q", want, steps)
+	}
+}

@@ -55,10 +55,12 @@ func (d diagnosis) diagnose() (engine.Diagnosis, bool) {
 		}
 	}
 	found, is := d.wrongSuccess()
-	if !is && d.Result.Verdict == reports.Fail {
-		found, is = d.symptom()
+	if is || d.Result.Verdict != reports.Fail {
+		return engine.Diagnosis{Deviation: found, Event: d.examined.Event.Ref()}, is
 	}
-	return engine.Diagnosis{Deviation: found, Event: d.examined.Event.Ref()}, is
+
+	found, is = d.symptom()
+	return engine.Diagnosis{Deviation: found, Event: d.examined.Event.Ref(), Trigger: d.trigger()}, is
 }
 
 // diagnosis is a failure with its recording.

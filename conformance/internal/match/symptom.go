@@ -39,13 +39,39 @@ func (d diagnosis) consequenceOf(cause Answer) *reports.Consequence {
 
 // lastWrite returns the route of the last acknowledged write to the examined data, or "".
 func (d diagnosis) lastWrite() string {
+	step, _ := d.lastWritingStep()
+	return step.request.routeWithUse()
+}
+
+func (d diagnosis) lastWritingStep() (_ Answer, exists bool) {
 	for _, step := range slices.Backward(d.steps) {
 		isEarlier := step.Event.Timeline == d.examined.Event.Timeline && step.Event.Seq <= d.examined.Event.Seq
 		if isEarlier && step.isWrite() && !step.isError() && step.request.storesData() && d.concernsExamined(step) {
-			return step.request.routeWithUse()
+			return step, true
 		}
 	}
-	return ""
+	return Answer{}, false
+}
+
+// trigger returns the step whose effect the check has looked for, or nil. A scenario marks the moment before a change that it measures,
+// so the step of a mark comes after it.
+func (d diagnosis) trigger() *reports.EventRef {
+	examined := d.examined.Event
+	if examined.Kind != reports.KindMark || examined.Name == WaitExpired {
+		if step, exists := d.lastWritingStep(); exists {
+			return new(step.Event.Ref())
+		}
+		return nil
+	}
+
+	for _, step := range d.steps {
+		closes := step.Event.Kind == reports.KindMark && strings.HasSuffix(step.Event.Name, ".closed")
+		isLater := step.Event.Timeline == examined.Timeline && step.Event.Seq >= examined.Seq
+		if isLater && (closes || (step.isWrite() && step.request.storesData())) {
+			return new(step.Event.Ref())
+		}
+	}
+	return nil
 }
 
 func (d diagnosis) describe() (reports.DeviationKind, string) {
