@@ -23,11 +23,16 @@ func findWays(ctx context.Context, hasLoadOverHTTP bool, sources ...fixtures.Sou
 			return feature == first.API.Client && sources[0].Feature(feature) == fixtures.Answered
 		}
 		options.Instances = mayRegister(ctx, &first)
+
+		// All servers get the form, and only the search for leaks administers a server.
+		options.IsDisposable = !slices.ContainsFunc(sources, func(s fixtures.Source) bool { return !s.IsDisposable() })
+		options.Administration = options.IsDisposable
 	}
 
 	found := ways.Find(ctx, &first, options)
 	for _, source := range sources {
 		source.Target().Ways = api.Ways{Form: found.Form}
+		source.Target().Undo.Adjust(found.Form)
 	}
 	sources[0].Target().Ways = found
 

@@ -48,7 +48,7 @@ func (o Options) findWays(ctx context.Context, plan reports.Plan) (_ api.Ways, a
 	has := func(feature string) bool {
 		return feature != fixtures.HTTPv2 && server.Feature(feature) == fixtures.Answered
 	}
-	return ways.Find(ctx, &first, ways.Options{Instances: true, Has: has}), true
+	return ways.Find(ctx, &first, ways.Options{Instances: true, Administration: true, IsDisposable: first.Undo == nil, Has: has}), true
 }
 
 // partsOfBaseline returns the parts of the workload that the server of the baseline could do in a scenario.

@@ -49,9 +49,20 @@ var predecessors = map[string][]string{
 	"naming.compat.group-parameter":         {"naming.lifecycle.grouped-name"},
 }
 
+// requestForms is the check that fails for the requests which all other checks send in another form.
+const requestForms = "naming.lifecycle.request-forms.all"
+
 // hasPassedBefore reports whether the file says that the server took the bare request of a new check. The older checks no longer
 // send that request, so an excuse for the new check would hide a regression.
 func (o Options) hasPassedBefore(check string, planned []string) bool {
+	// A server that has refused a usual request has a known refusal, or a known failure of a check about the forms of requests.
+	if check == requestForms {
+		return !slices.ContainsFunc(o.Expectations, func(e reports.Expectation) bool {
+			requirement := strings.TrimSuffix(e.Check, path.Ext(e.Check))
+			return e.Verdict != reports.Pass && (earlierSetUps{areRefused: true}.explains(e) || predecessors[requirement] != nil)
+		})
+	}
+
 	variant := path.Ext(check)
 	older := predecessors[strings.TrimSuffix(check, variant)]
 

@@ -23,20 +23,25 @@ type earlierSetUps struct {
 	areRefused bool
 	// areReplaced is true if the run sets up or observes in another way.
 	areReplaced bool
+	// lackAdjustments is true if the server needs adjustments, and the file is from a release up to 0.9.0, which did not search for them.
+	lackAdjustments bool
 }
 
 // tryEarlierSetUps sends bare requests only if the file of the run is about those, and the run sends others.
 func tryEarlierSetUps(ctx context.Context, env environment, o Options) (s earlierSetUps) {
 	used := o.ways.used
+	s.lackAdjustments = o.Baseline == nil && o.Catalogue > 0 && o.Catalogue <= lastCatalogueWithFixedForms && len(used.Differences) > 0
+	s.areRefused = s.lackAdjustments
+
 	hasEarlierEntries := slices.ContainsFunc(o.Expectations, func(e reports.Expectation) bool { return e.IsEarlier })
-	if !hasEarlierEntries || used.Form == api.BareForm {
+	if !hasEarlierEntries || used.Form.Base == api.BareForm.Base {
 		return s
 	}
 
 	bare := runWays{options: ways.Options{Instances: o.ways.options.Instances, Form: new(api.BareForm)}}
 	tried := bare.find(ctx, env).Tried
 	failsOnlyBare := func(w api.Way) bool { return w.Problem != "" && used.Works(w.Task, w.Name) }
-	s.areRefused = used.Form == api.FullForm || slices.ContainsFunc(tried, failsOnlyBare)
+	s.areRefused = used.Form.Base != api.ClientForm.Base || len(used.Form.Adjustments) > 0 || slices.ContainsFunc(tried, failsOnlyBare)
 
 	usual := env.api().Name
 	s.areReplaced = slices.ContainsFunc(used.Tried, func(w api.Way) bool { return w.Problem != "" && (w.Name == usual || w.Name == api.Implicit) })
@@ -45,7 +50,9 @@ func tryEarlierSetUps(ctx context.Context, env environment, o Options) (s earlie
 
 // newlyDecided returns expectations for the checks of the plan that the release of an earlier file could not decide.
 func newlyDecided(o Options, plan reports.Plan) (all []reports.Expectation) {
-	earlier := slices.DeleteFunc(slices.Clone(o.Expectations), func(e reports.Expectation) bool { return !e.IsEarlier })
+	earlier := slices.DeleteFunc(slices.Clone(o.Expectations), func(e reports.Expectation) bool {
+		return !e.IsEarlier && !o.ways.earlier.lackAdjustments
+	})
 
 	for _, c := range plan.Checks {
 		if !c.Applies || c.NotRun != "" {
@@ -78,8 +85,12 @@ func newlyDecided(o Options, plan reports.Plan) (all []reports.Expectation) {
 	return all
 }
 
-// lastCatalogueWithOneWay is the catalogue of release 0.8.0.
-const lastCatalogueWithOneWay = 3157
+const (
+	// lastCatalogueWithOneWay is the catalogue of release 0.8.0.
+	lastCatalogueWithOneWay = 3157
+	// lastCatalogueWithFixedForms is the catalogue of release 0.9.0.
+	lastCatalogueWithFixedForms = 3410
+)
 
 // newlySupported returns expectations for the checks that an earlier release has left out, because their set-ups needed an API that
 // the file declares as unsupported. The sweep may be nil.

@@ -199,7 +199,7 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 	announced.Stop()
 
 	if o.ways == nil {
-		o.ways = findWays(ctx, env, o, plan, d)
+		o.ways = findWays(ctx, env, o, plan, d, warm)
 		o.ways.earlier = tryEarlierSetUps(ctx, env, o)
 		given.ways = o.ways
 	}

@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
@@ -44,6 +45,8 @@ type warmth struct {
 	steady bool
 	// requests is how many kinds of requests the server supports.
 	requests int
+	// hasMetRefusal is true if the server has refused a request over HTTP for what it is.
+	hasMetRefusal bool
 }
 
 // warmUp sends the requests of scenarios until the server answers them in steady times. A server that has just started takes up to
@@ -56,7 +59,12 @@ func (e environment) warmUp(ctx context.Context, target *fixtures.Target) warmth
 	ctx, cancel := context.WithTimeout(ctx, longestWarmUp)
 	defer cancel()
 	service := api.Service{Name: "tck-warm-up-" + redact.TestID(rand.Uint32())}
-	use := func(s *client.Session) { useAll(s, service, e.has) }
+	var hasMetRefusal atomic.Bool
+	use := func(s *client.Session) {
+		if slices.ContainsFunc(useAll(s, service, e.has), undo.RefusesRequest) {
+			hasMetRefusal.Store(true)
+		}
+	}
 	if e.has(fixtures.HTTP) {
 		deletion := undo.NewChange("delete a service of a test", target.Complete(target.API.DeleteService(service)))
 		deletion.Expires = true // a cluster that has just started can bring its ephemeral instances back for some minutes
@@ -89,6 +97,7 @@ func (e environment) warmUp(ctx context.Context, target *fixtures.Target) warmth
 	w.answer = median(times.all())
 	w.lasted = time.Since(start)
 	w.requests = len(times)
+	w.hasMetRefusal = hasMetRefusal.Load()
 	return w
 }
 
@@ -159,14 +168,11 @@ func answerTimes(ctx context.Context, target *fixtures.Target, use func(*client.
 	return times
 }
 
-// useAll sends one request of each common kind that the server supports.
-func useAll(s *client.Session, service api.Service, has func(feature string) bool) {
+// useAll sends one request of each common kind that the server supports. It returns the answers over HTTP.
+func useAll(s *client.Session, service api.Service, has func(feature string) bool) (answers []api.Answer) {
 	if has(fixtures.HTTP) {
 		i := s.NewInstance(service)
-		s.Register("register", i)
-		s.Beat("beat", i)
-		s.List("list", service)
-		s.Deregister("deregister", i)
+		answers = []api.Answer{s.Register("register", i), s.Beat("beat", i), s.List("list", service), s.Deregister("deregister", i)}
 	}
 	if has(fixtures.GRPC) {
 		i := s.NewInstance(service)
@@ -177,6 +183,7 @@ func useAll(s *client.Session, service api.Service, has func(feature string) boo
 		c.Query("query", service)
 		c.Deregister("deregister", i)
 	}
+	return answers
 }
 
 // notes returns the sentence about the warm-up for reports, none if there was nothing to measure.

@@ -24,9 +24,9 @@ func TestSteadyAnswers(t *testing.T) {
 
 func TestSentenceAboutTheWarmUp(t *testing.T) {
 	for want, w := range map[string]warmth{
-		"The server answers in 3 ms.":                                                  {3 * time.Millisecond, 40 * time.Millisecond, true, 1},
-		"The server answers in 3 ms; warmed up for 12 s.":                              {3 * time.Millisecond, 12 * time.Second, true, 1},
-		"The server answers in 90 ms, but not steadily, even after a warm-up of 30 s.": {90 * time.Millisecond, 30 * time.Second, false, 1},
+		"The server answers in 3 ms.":                                                  {answer: 3 * time.Millisecond, lasted: 40 * time.Millisecond, steady: true, requests: 1},
+		"The server answers in 3 ms; warmed up for 12 s.":                              {answer: 3 * time.Millisecond, lasted: 12 * time.Second, steady: true, requests: 1},
+		"The server answers in 90 ms, but not steadily, even after a warm-up of 30 s.": {answer: 90 * time.Millisecond, lasted: 30 * time.Second, steady: false, requests: 1},
 	} {
 		if got := w.sentence(); got != want {
 			t.Errorf("expected %q, found %q", want, got)

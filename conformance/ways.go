@@ -39,8 +39,9 @@ func (o Options) waysForWarmUp() api.Ways {
 }
 
 // findWays returns the ways for a main run. With a baseline they are the ways of the baseline, so that both builds get the same requests.
-func findWays(ctx context.Context, env environment, o Options, plan *engine.Plan[*fixtures.Target], d deployment) *runWays {
+func findWays(ctx context.Context, env environment, o Options, plan *engine.Plan[*fixtures.Target], d deployment, warm warmth) *runWays {
 	w := &runWays{options: allowedWrites(env, o, plan, d)}
+	w.options.HasMetRefusal = warm.hasMetRefusal
 	if o.Baseline == nil {
 		w.used = w.find(ctx, env)
 		return w
@@ -49,7 +50,9 @@ func findWays(ctx context.Context, env environment, o Options, plan *engine.Plan
 	w.used = o.Baseline.file.Ways
 	w.options.Form = &w.used.Form
 	if len(w.used.Tried) > 0 { // a baseline up to release 0.8.0 has none
-		w.lost = w.options.Lost(w.used, w.find(ctx, env))
+		found := w.find(ctx, env)
+		w.lost = w.options.Lost(w.used, found)
+		w.used.Differences = found.Differences
 	}
 	return w
 }
@@ -88,6 +91,8 @@ func allowedWrites(env environment, o Options, plan *engine.Plan[*fixtures.Targe
 		Namespaces: hasNamespaces && slices.Contains(labels, suites.LabelHistory),
 
 		UnknownNamespace: hasNaming && env.IsDisposable(),
+		Administration:   env.IsDisposable() && !isForbidden,
+		IsDisposable:     env.IsDisposable(),
 	}
 }
 

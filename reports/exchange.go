@@ -77,14 +77,14 @@ func namesValue(e Evidence, reason string) bool {
 	return rank == namedValue
 }
 
-// describe returns the request and the response of an event. The response has at most the given number of lines.
-func describe(e Evidence, reason string, width, most int) []string {
+// describe returns the request and the response of an event. Each has at most the given number of lines.
+func describe(e Evidence, reason string, width, requestLines, most int) []string {
 	title := fmt.Sprintf("+%.3fs %s", e.Sent, e.Name)
 	var x exchange
 	if json.Unmarshal(e.Data, &x) != nil { // no exchange but a value
 		return []string{plaintext.Cut(plaintext.Line(strings.TrimSpace(title+" "+compact(e.Data))), width)}
 	}
-	lines := []string{plaintext.Cut(plaintext.Line(strings.TrimSpace(title+" "+x.request(reason))), width)}
+	lines := fold(strings.TrimSpace(title+" "+x.request(reason)), "", width, requestLines)
 	return append(lines, fold(x.response(reason), "  → ", width, most)...)
 }
 

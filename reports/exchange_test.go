@@ -12,7 +12,7 @@ func TestRequestsOfClientsReadAsMethodPathQuery(t *testing.T) {
 		"0.5.0": `{"Method":"POST","URL":"/nacos/v1/ns/instance?serviceName=orders&page=http://a/b"}`,
 	} {
 		e := Evidence{Name: "request", Data: json.RawMessage(data)}
-		if line := describe(e, "", 200, 1)[0]; line != "+0.000s request "+want {
+		if line := describe(e, "", 200, 1, 1)[0]; line != "+0.000s request "+want {
 			t.Errorf("%s: expected %s on the console, found %s", release, want, line)
 		}
 

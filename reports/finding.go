@@ -53,8 +53,28 @@ func (c *console) details(problems []Problem) {
 	}
 }
 
-// explain prints the details of the first check of a problem.
+// explain prints the details of a problem.
 func (c *console) explain(p Problem) {
+	if p.refusedForm() != nil {
+		c.explainForm(p)
+	} else {
+		c.explainFirstCheck(p)
+	}
+
+	check := p.Checks[0]
+	if codes := check.codes(); codes != "" {
+		c.field("code", codes)
+	}
+	own, blocked := p.split()
+	c.list("checks", idsOf(own), mostIDs)
+	c.list("blocks", idsOf(blocked), mostIDs)
+	if again := runAgain(c.run, check); again != "" {
+		fmt.Fprintf(&c.out, "  %-*s%s\n", indent-2, "again", again)
+	}
+	c.line("")
+}
+
+func (c *console) explainFirstCheck(p Problem) {
 	check := p.Checks[0]
 	c.items(p)
 	if len(check.Evidence) > 0 && !check.Blocked { // otherwise the cause is not what the requirement is about
@@ -79,16 +99,6 @@ func (c *console) explain(p Problem) {
 		c.line("  %-*s%s", indent-2, label, line)
 		label = ""
 	}
-	if codes := check.codes(); codes != "" {
-		c.field("code", codes)
-	}
-	own, blocked := p.split()
-	c.list("checks", idsOf(own), mostIDs)
-	c.list("blocks", idsOf(blocked), mostIDs)
-	if again := runAgain(c.run, check); again != "" {
-		fmt.Fprintf(&c.out, "  %-*s%s\n", indent-2, "again", again)
-	}
-	c.line("")
 }
 
 // items prints what the title of a problem sums up.
@@ -196,7 +206,7 @@ func expectationReason(check CheckResult) string {
 
 // evidence returns the first and the last events of the evidence. The decisive response is shown in several lines.
 func evidence(check CheckResult, width int) []string {
-	const most = 6
+	const most, mostLinesOfRequest = 6, 10
 	events := check.Evidence
 	decisive := decisiveEvent(check)
 	var lines []string
@@ -210,10 +220,13 @@ func evidence(check CheckResult, width int) []string {
 			lines = append(lines, fmt.Sprintf("(%s in the JSON report)", Number(left, "more event")))
 			left = 0
 		}
-		if i == decisive {
-			lines = append(lines, describe(event, check.Reason, width, 4)...)
-		} else {
-			lines = append(lines, describe(event, check.Reason, width, 1)...)
+		switch {
+		case i == decisive && check.deviates() && check.Deviation.Kind == Refused: // any part of the request can be the cause
+			lines = append(lines, describe(event, check.Reason, width, mostLinesOfRequest, 4)...)
+		case i == decisive:
+			lines = append(lines, describe(event, check.Reason, width, 1, 4)...)
+		default:
+			lines = append(lines, describe(event, check.Reason, width, 1, 1)...)
 		}
 	}
 	return lines

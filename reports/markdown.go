@@ -144,7 +144,7 @@ func problemMarkdown(run *Run, p Problem) string {
 
 // listMarkdown returns the first items of a list in a finding, and nothing if it has none.
 func listMarkdown(title string, items []string) string {
-	const most, longest = 20, 400
+	const most, longest = 20, 800
 	if len(items) == 0 {
 		return ""
 	}

@@ -67,6 +67,8 @@ func causes(checks []CheckResult) []cause {
 			all[i] = cause{verdict: Fail, text: c.firstFailing().Cause}
 		case c.Code == NoLongerApplies:
 			all[i] = cause{verdict: Fail, text: c.Code}
+		case c.RefusedForm != nil:
+			all[i] = cause{verdict: Fail, text: c.RefusedForm.Title}
 		case c.deviates() && c.Deviation.Kind == MissingRoute && neededByClients[c.Deviation.Route]: // a long list would hide them
 			all[i] = cause{kind: MissingRoute, text: "of clients"}
 		case c.deviates() && len(concerned[c.Deviation.cause()]) >= c.leastSharing():
@@ -80,7 +82,8 @@ func causes(checks []CheckResult) []cause {
 	return all
 }
 
-// Problems groups the checks with unexpected results. Failures come before results that are outdated or inconclusive. Then the
+// Problems groups the checks with unexpected results. Failures come before results that are outdated or inconclusive. A refused
+// form of requests leads, because its finding says exactly what to change. Then the
 // problem comes first that breaks the most official clients, and the most of their tasks. After that, the problem comes first whose
 // repair would gain the most checks, and of two equal problems the one with the more important requirement.
 func (r *Run) Problems() []Problem {
@@ -111,6 +114,7 @@ func (r *Run) Problems() []Problem {
 	slices.SortStableFunc(problems, func(a, b Problem) int {
 		return cmp.Or(
 			lists.FalseFirst(!failed(a.Checks[0].Verdict), !failed(b.Checks[0].Verdict)),
+			lists.FalseFirst(a.refusedForm() == nil, b.refusedForm() == nil),
 			compareHarm(b, a),
 			cmp.Compare(len(b.Checks), len(a.Checks)),
 			cmp.Compare(importance(a.Checks[0]), importance(b.Checks[0])))

@@ -34,6 +34,8 @@ func (p Problem) title() string {
 	first := p.Checks[0]
 	isShared := len(p.requirements()) > 1
 	switch {
+	case first.RefusedForm != nil && first.Code != Changed:
+		return first.RefusedForm.Title
 	case first.Verdict == Inconclusive && isShared:
 		return first.found()
 	case !first.deviates():
@@ -98,6 +100,9 @@ func byFrequency(counts map[string]int) []string {
 // the symptoms of an invariant.
 func (p Problem) items() []string {
 	first := p.Checks[0]
+	if first.RefusedForm != nil {
+		return p.formItems()
+	}
 	if !first.deviates() {
 		return p.symptoms()
 	}

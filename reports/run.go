@@ -153,6 +153,8 @@ type CheckResult struct {
 	Evidence    []Evidence `json:"evidence"`
 	// Deviation is the step that went wrong, if that is known. A check that has passed has one if it has tolerated the step.
 	Deviation *Deviation `json:"deviation,omitempty"`
+	// RefusedForm is the cause of the failure, if the server accepts a request of the check in another form.
+	RefusedForm *RefusedForm `json:"refusedForm,omitempty"`
 	// Symptoms are all the ways in which the check has not passed. They are absent if the code and the deviation say everything.
 	Symptoms []Symptom `json:"symptoms,omitempty"`
 	// UnexcusedSymptoms are those that no expectation allows. Only chaos runs have them, and reports up to release 0.8.0 lack them.

@@ -1,12 +1,16 @@
 package reports
 
+import "encoding/json"
+
 // TopicWays is the topic of the note about the ways of a run.
 const TopicWays = "ways"
 
 // Ways says how a run has registered, read and published where that was not the subject of a check.
 type Ways struct {
-	// Form is the form of its HTTP requests: "client", "full", or empty for bare requests.
+	// Form is the base of the form of its HTTP requests: "client", or that of an earlier baseline: "full", or empty for bare requests.
 	Form string `json:"form,omitempty"`
+	// Differences are the requests that the server takes only in another form than Nacos.
+	Differences []RequestDifference `json:"differences,omitempty"`
 	// Tried is in the order of preference.
 	Tried []Way `json:"tried,omitempty"`
 }
@@ -17,4 +21,15 @@ type Way struct {
 	Name string `json:"name"`
 	// Problem is empty if the way works.
 	Problem string `json:"problem,omitempty"`
+}
+
+// RequestDifference is the smallest difference between an HTTP request that a route refuses, and a request that it accepts.
+type RequestDifference struct {
+	// Title names the difference, and is the same for all routes that have it.
+	Title       string   `json:"title"`
+	Route       string   `json:"route"`
+	Adjustments []string `json:"adjustments"`
+	// Refused and Accepted are exchanges, as in the data of an event.
+	Refused  json.RawMessage `json:"refused"`
+	Accepted json.RawMessage `json:"accepted"`
 }

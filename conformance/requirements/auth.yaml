@@ -273,11 +273,11 @@ requirements:
 
   - section: Logins and tokens
     id: auth.login
-    description: The server must answer a login with a token and its lifetime.
+    description: The server must answer a login with a token and its lifetime, also if the user and the password are in the query.
     violation: The response to a valid login lacks the token or its lifetime
     tier: core
     expected: accessToken and a positive tokenTtl, outside of any envelope
-    variants: *login
+    variants: [v1, v3, query-v1, query-v3]
     sources: [spec default-auth-plugin §Login, *all]
 
   - id: auth.login-in-any-mode

@@ -281,6 +281,23 @@ requirements:
     sources:
       - measured on 2.0.3, 2.3.2 and 3.1.0
 
+  - id: naming.lifecycle.request-forms
+    description: >-
+      The server should take the parameters of a valid HTTP request from its query, and those of a publication from its body. It should need no
+      parameter that has a default, and accept the headers of the official clients.
+    violation: A valid HTTP request works only in another form
+    tier: core
+    expected: each request has its effect in its usual form
+    variants: [all]
+    sources: [measured on 2.5.1 and 3.2.2]
+
+  - id: naming.lifecycle.null-properties
+    description: The server should take null for an optional property of a registration or a deregistration over gRPC, as Go, Rust and C# send it.
+    violation: A registration or deregistration over gRPC has no effect if an optional property is null
+    expected: the instance is registered and deregistered
+    variants: [grpc]
+    sources: [measured on 2.5.1 and 3.2.2]
+
   - id: naming.lifecycle.registration-in-form
     description: The server must accept the parameters of an HTTP registration in the request body.
     violation: An HTTP registration with its parameters in the request body is not understood

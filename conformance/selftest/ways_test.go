@@ -214,7 +214,7 @@ func TestAFormThatAServerNeedsFailsItsOwnCheck(t *testing.T) {
 			g := NewWithT(t)
 			g.Expect(run.Exit).To(Equal(reports.ExitFailed))
 			g.Expect(titlesOf(run)).To(ContainElement(ContainSubstring(title)))
-			g.Expect(notPassed(run)).To(HaveEach(MatchRegexp(`^naming\.compat\.|\.default-`)), "only checks of the forms of requests")
+			g.Expect(notPassed(run)).To(HaveEach(MatchRegexp(`^naming\.compat\.|\.default-|\.request-forms`)), "only checks of the forms of requests")
 		})
 	}
 }

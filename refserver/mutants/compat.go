@@ -25,7 +25,7 @@ func compatMutants() []Mutant {
 		mutant("compat.metadata-needed", "A registration without metadata is rejected.", demanding(`(metadata|heartBeat)=`)).
 			mustFail("wrong-status", "metadata-optional.{v1,v2,v3}"),
 		mutant("compat.namespace-needed", "A registration without a namespace is rejected.", demanding(`namespaceId=`)).
-			mustFail("wrong-status", "namespace-optional.{v1,v2,v3}").
+			mustFail("wrong-status", "namespace-optional.{v1,v2,v3}", "naming.lifecycle.request-forms.all").
 			mayFail("naming.compat.official-clients", "naming.compat.other-clients", "namespace.default-instances"),
 		mutant("compat.type-needed", "A registration without the parameter ephemeral is rejected.", demanding(`ephemeral=`)).
 			mustFail("wrong-status", "type-optional.{v1,v2,v3}").
@@ -33,7 +33,7 @@ func compatMutants() []Mutant {
 		mutant("compat.group-parameter-ignored", "The parameter groupName of instances over v1 is ignored.",
 			rewriting(inRequest(`^\w+ \S*/v1/ns/instance`, `groupName=`, "unknown="))).
 			mustFail("wrong-body", "group-parameter.v1").
-			mayFail("naming.compat.official-clients", "naming.compat.other-clients"),
+			mayFail("naming.lifecycle.request-forms", "naming.compat.official-clients", "naming.compat.other-clients"),
 		mutant("compat.plus-signs-changed", "A plus sign in metadata is replaced.",
 			rewriting(inRequest("", `plus(%2B|\+)sign( |\+)and`, "plus_sign${2}and"))).
 			mustFail("wrong-body", "values-kept."+pairs, "administered-values-kept.{v1,v2,v3}"),

@@ -1,6 +1,8 @@
 package api_test
 
 import (
+	"encoding/json"
+	"slices"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -11,6 +13,7 @@ import (
 func TestWhatEachFormAdds(t *testing.T) {
 	i := api.Instance{Service: api.Service{Name: "orders"}, IP: "10.0.0.1", Port: 80}
 	const address = "ip=10.0.0.1&"
+	full := api.Form{Base: "full"}
 
 	for name, c := range map[string]struct {
 		form    api.Form
@@ -23,12 +26,12 @@ func TestWhatEachFormAdds(t *testing.T) {
 		"a beat over v3":   {api.ClientForm, api.V3.Beat(i), "heartBeat=true&" + address + "port=80&serviceName=orders"},
 		"a partial update": {api.ClientForm, api.V1.PartialUpdate(i), address + "port=80&serviceName=orders"},
 		"full over v1": {
-			api.FullForm, api.V1.Deregister(i),
+			full, api.V1.Deregister(i),
 			"ephemeral=true&groupName=DEFAULT_GROUP&" + address + "namespaceId=public&port=80&serviceName=DEFAULT_GROUP%40%40orders",
 		},
-		"full over v3":    {api.FullForm, api.V3.GetService(i.Service), "groupName=DEFAULT_GROUP&namespaceId=public&serviceName=orders"},
-		"a blank name":    {api.FullForm, api.V1.GetService(api.Service{}), "groupName=DEFAULT_GROUP&namespaceId=public&serviceName="},
-		"a configuration": {api.FullForm, api.V1.GetConfig(api.Config{DataID: "a"}), "dataId=a&group=DEFAULT_GROUP"},
+		"full over v3":    {full, api.V3.GetService(i.Service), "groupName=DEFAULT_GROUP&namespaceId=public&serviceName=orders"},
+		"a blank name":    {full, api.V1.GetService(api.Service{}), "groupName=DEFAULT_GROUP&namespaceId=public&serviceName="},
+		"a configuration": {full, api.V1.GetConfig(api.Config{DataID: "a"}), "dataId=a&group=DEFAULT_GROUP"},
 	} {
 		before := c.request.Query.Encode()
 
@@ -61,4 +64,31 @@ func TestAWayIsLeftOnlyForOneThatWorks(t *testing.T) {
 	g.Expect(ways.Version(api.Register, api.V2)).To(BeIdenticalTo(api.V2), "it was not tried")
 	g.Expect(ways.Version(api.Publish, api.V1)).To(BeIdenticalTo(api.V1), "no other way works")
 	g.Expect(ways.Version(api.CreateService, api.V1)).To(BeNil())
+}
+
+func TestAFormKeepsItsJSON(t *testing.T) {
+	for _, stored := range []string{`{}`, `{"form":"full"}`, `{"form":{"base":"client","adjustments":{"PUT":["also-in-form"],"PUT /a":null}}}`} {
+		var ways api.Ways
+
+		g := NewWithT(t)
+		g.Expect(json.Unmarshal([]byte(stored), &ways)).To(Succeed())
+		g.Expect(json.Marshal(ways)).To(MatchJSON(stored))
+	}
+}
+
+func TestEachAdjustmentChangesARequestOnce(t *testing.T) {
+	requests := []api.Request{
+		api.V1.Register(api.Instance{Service: api.Service{Name: "a"}}), api.V1.Register(api.Instance{Service: api.Service{Group: "g", Name: "a"}}),
+		api.V1.PublishConfig(api.Config{DataID: "a"}, "b"),
+	}
+
+	for _, a := range slices.Concat(api.Copies, api.Moves, api.Additions, api.Removals) {
+		form := api.Form{Base: api.ClientForm.Base, Adjustments: map[string][]api.Adjustment{"POST": {a}}}
+
+		g := NewWithT(t)
+		g.Expect(slices.ContainsFunc(requests, func(r api.Request) bool { return a.Changes(api.ClientForm.Apply(r)) })).To(BeTrue(), "%s", a)
+		for _, r := range requests {
+			g.Expect(a.Changes(form.Apply(r))).To(BeFalse(), "%s of %s", a, r.Route())
+		}
+	}
 }

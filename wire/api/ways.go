@@ -29,7 +29,9 @@ type Way struct {
 
 // Ways says how a server lets a run do its tasks. The zero value stands for bare requests, and for the usual way of each task.
 type Ways struct {
-	Form Form `json:"form,omitempty"`
+	Form Form `json:"form,omitzero"`
+	// Differences are the reasons for the adjustments of the form, as far as the tested server has shown them in this run.
+	Differences []Difference `json:"-"`
 	// Tried is in the order of preference. It lacks the ways that the run did not need, and those that the server did not answer.
 	Tried []Way `json:"tried,omitempty"`
 }

@@ -38,7 +38,7 @@ func (s *Session) SendHiding(name string, r api.Request, hide func(*wire.HTTPExc
 	if s.rehearsal != nil {
 		return s.Send(name, r)
 	}
-	if r.Form.Has("password") || r.Form.Has("newPassword") {
+	if r.Parameters().Has("password") || r.Form.Has("newPassword") {
 		defer s.awaitTurn(passwords)()
 	}
 	s.yield()

@@ -1,6 +1,10 @@
 package client
 
 import (
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -11,30 +15,70 @@ func (s *Session) WithoutDefaults() *Session {
 	return &plain
 }
 
-// WithoutType returns a session that does not say that instances are ephemeral, even to a server that needs other defaults.
-func (s *Session) WithoutType() *Session {
+// OnlyPlaced is WithoutDefaults for a scenario that is not about the place of the parameters. They go where the server reads them.
+func (s *Session) OnlyPlaced() *Session {
+	plain := s.WithoutDefaults()
+	plain.isPlaced = true
+	return plain
+}
+
+// WithoutInstanceDefaults returns a session that states no type, cluster or weight of an instance, even to a server that needs them.
+func (s *Session) WithoutInstanceDefaults() *Session {
 	plain := *s
-	plain.omitsType = true
+	plain.omitsInstanceDefaults = true
 	return &plain
 }
 
-// Complete returns a request as the session would send it, for a scenario that then leaves something out.
+// Complete returns a request with the headers and parameters that the session would add, for a scenario that then leaves something out.
 func (s *Session) Complete(r api.Request) api.Request {
-	if s.rehearsal != nil {
+	if s.rehearsal != nil || s.omitsDefaults {
 		return r
 	}
-	return s.withDefaults(r)
+
+	complete := s.target.CompleteInPlace(r)
+	for _, name := range []string{"ephemeral", "clusterName", "weight"} {
+		if s.omitsInstanceDefaults && !r.Query.Has(name) {
+			complete = complete.Without(name)
+		}
+	}
+	return complete
 }
 
 // withDefaults returns a request in the form that the run has found for its server.
 func (s *Session) withDefaults(r api.Request) api.Request {
-	if s.omitsDefaults {
+	if s.omitsDefaults && !s.isPlaced {
 		return r
 	}
+	return s.target.Ways.Form.Place(s.Complete(r))
+}
 
-	complete := s.target.Complete(r)
-	if s.omitsType && !r.Query.Has("ephemeral") {
-		return complete.Without("ephemeral")
+// adjusted gives a request what the server needs, whatever the session leaves out. No check is about the requests of a clean-up.
+func (s *Session) adjusted(r api.Request) api.Request {
+	return s.target.Ways.Form.OnlyAdjustments().Apply(r)
+}
+
+// Names of the events of RecordDifferences.
+const (
+	RefusedRequest  = "refused"
+	AcceptedRequest = "accepted"
+	Differences     = "differences"
+)
+
+// RecordDifferences records what the start of the run has found out about the form of requests: both requests of each difference, and
+// then the fact Differences. It returns false if the run has seen no request over HTTP work, and so knows nothing about their form.
+func (s *Session) RecordDifferences() (isKnown bool) {
+	if s.rehearsal != nil {
+		return true
 	}
-	return complete
+
+	ways := s.target.Ways
+	for _, d := range ways.Differences {
+		now := time.Now()
+		s.rec.Record(reports.KindRequest, RefusedRequest, now, now, d.Refused)
+		s.rec.Record(reports.KindRequest, AcceptedRequest, now, now, d.Accepted)
+	}
+	s.rec.Fact(Differences, ways.Differences)
+
+	worksOverHTTP := func(w api.Way) bool { return w.Problem == "" && w.Name != api.GRPC.Name && w.Name != api.Implicit }
+	return len(ways.Differences) > 0 || slices.ContainsFunc(ways.Tried, worksOverHTTP)
 }

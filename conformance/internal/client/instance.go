@@ -64,7 +64,7 @@ func (s *Session) Register(name string, i api.Instance) api.Answer {
 
 // RegisterAs registers with any parameters, and deregisters with them when the scenario has ended.
 func (s *Session) RegisterAs(name string, r api.Request) api.Answer {
-	if p := r.Query; p.Get("serviceName") != "" && !strings.HasPrefix(p.Get("serviceName"), "@@") { // Nacos 1.x accepts any name
+	if p := r.Parameters(); p.Get("serviceName") != "" && !strings.HasPrefix(p.Get("serviceName"), "@@") { // Nacos 1.x accepts any name
 		s.deleteAtEnd(api.Service{Namespace: p.Get("namespaceId"), Group: p.Get("groupName"), Name: p.Get("serviceName")})
 	}
 	return s.Create(name, r, "deregister an instance of a test")

@@ -36,9 +36,10 @@ type Session struct {
 	http   *wire.HTTPClient
 	isNode bool // see Nodes
 
-	omitsDefaults, omitsType bool
-	isSetUp                  bool // see SetUp
-	takesAnyHTTP             bool // the scenario runs over api.AnyHTTP
+	omitsDefaults, isPlaced bool
+	omitsInstanceDefaults   bool
+	isSetUp                 bool // see SetUp
+	takesAnyHTTP            bool // the scenario runs over api.AnyHTTP
 }
 
 // state is shared by the sessions of one scenario.

@@ -24,6 +24,8 @@ func (s *Session) UndoAtEnd(description string, r api.Request) error {
 // description is that of the DELETE. It is only for data that the server also removes by itself.
 func (s *Session) Create(name string, r api.Request, description string) api.Answer {
 	deletion := r
+	deletion.Query = r.Parameters() // few servers read the body of a DELETE
+	deletion.Form = nil
 	deletion.Method = http.MethodDelete
 	entry, _ := s.recordUndo(description, deletion)
 	a := s.Send(name, r)
@@ -41,7 +43,7 @@ func (s *Session) recordUndo(description string, r api.Request) (*undo.Entry, er
 		}
 		return nil, nil
 	}
-	c := undo.NewChange(description, s.withDefaults(r))
+	c := undo.NewChange(description, s.adjusted(s.withDefaults(r)))
 	// Instances without entries of their own are ephemeral: those of gRPC connections, and those that a server creates for a beat.
 	c.Expires = c.Item == api.ServiceItem
 	entry, err := s.target.Undo.Record(c)
@@ -94,7 +96,7 @@ func (s *Session) noteWrite(r api.Request, a api.Answer) {
 
 func (s *Session) cleanupSender(ctx context.Context) undo.Send {
 	return func(r wire.HTTPRequest) wire.HTTPExchange {
-		return s.exchange(ctx, reports.KindRequest, match.CleanupStep, api.Request{HTTPRequest: r})
+		return s.exchange(ctx, reports.KindRequest, match.CleanupStep, s.adjusted(api.Request{HTTPRequest: r}))
 	}
 }
 

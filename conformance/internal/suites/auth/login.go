@@ -5,8 +5,10 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/onsi/gomega"
 	"github.com/onsi/gomega/types"
 
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/match"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/suites"
@@ -41,6 +43,15 @@ func loginOfClients(v *api.Version, u user) api.Request {
 	return r
 }
 
+// loginInQuery returns the login as the Rust client sends it: without a body, and without a Content-Type.
+func loginInQuery(v *api.Version, u user) api.Request {
+	r := v.Login(u.name, u.password)
+	r.Query = r.Form
+	r.Form = nil
+	r.Feature = "" // servers without v1 keep its login
+	return r
+}
+
 func login(v *api.Version) scenario {
 	request := func(u user) api.Request { return loginOfClients(v, u) }
 	return scenario{
@@ -50,6 +61,7 @@ func login(v *api.Version) scenario {
 			on := findScopes(s)
 			own := sendLogin(s, "login", request(userOfRun(s))).AccessToken
 			read := on.protectedRead(s)
+			sendVerbatim(s, "login-in-query", loginInQuery(v, userOfRun(s)), "")
 			sendLogin(s, "unknown-user", request(user{name: s.Name("unknown"), password: "unknown"}))
 			s.As(own).Send("parameter", read)
 			s.As(wire.Token(own)).Send("header", read)
@@ -68,6 +80,11 @@ func login(v *api.Version) scenario {
 		},
 		Checks: []suites.Check{
 			expect("login", loggedInAsClientsExpect("login")),
+			suites.NewCheck("login.query-*", func(g gomega.Gomega, h engine.History) {
+				suites.RequireRecorded(h, "login-in-query")
+				g.Expect(h).To(loggedIn("login"))
+				g.Expect(h).To(loggedIn("login-in-query"))
+			}),
 			expect("unknown-user", loggedIn("login"), notLoggedIn("unknown-user")),
 			expect("unknown-user-status", loggedIn("login"), match.HaveResponse("unknown-user").WithStatus(http.StatusForbidden)),
 			expect("token-accepted.parameter-*", served("parameter")),

@@ -28,7 +28,7 @@ func defaults() scenario {
 			service := s.NewService("defaults")
 			i := s.NewInstance(service)
 			s.RecordValue("grouped", service.Grouped())
-			s.WithoutType().Register("register", i)
+			s.WithoutInstanceDefaults().Register("register", i)
 			untilListed(s, i)
 			s.List("listed", service)
 			s.WithoutDefaults().List("implicit", service)
@@ -64,7 +64,7 @@ func defaultType() scenario {
 			err := s.UndoAtEnd("deregister a persistent instance of a test", s.API.Deregister(i.With("ephemeral", "false")))
 			s.Require(err == nil, "a change that can be undone is needed: %v", err)
 			s.SetSwitch("set", client.DefaultEphemeral, "false")
-			s.WithoutType().Register("register", i)
+			s.WithoutInstanceDefaults().Register("register", i)
 			untilListed(s, i)
 			s.List("listed", i.Service)
 		},

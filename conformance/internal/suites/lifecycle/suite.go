@@ -24,7 +24,7 @@ func Suite() engine.Suite[*fixtures.Target] {
 	return suites.NewSuite("lifecycle", append([]scenario{
 		registration(), registrationOverGRPC(), defaults(), defaultType(), identity(), groupedName(), namespaceOverGRPC(), oneAddress(),
 		reregistration(), deregistration(), deregistrationOverGRPC(), deregistrationOfNothing(),
-		refusals(), bounds(), refusalOverGRPC(), routes(), missingParameters(),
+		refusals(), bounds(), refusalOverGRPC(), routes(), missingParameters(), requestForms(), nullProperties(),
 		serviceSettings(), serviceWithInstance(), ephemeralKind(), persistentKind(), kindsOverGRPC(), kindOfService(),
 		setUp(), plainSetUp(), unlabelledSetUp(),
 		withdrawalOverHTTP(), publication(), sameAddressTwice(), batch(), connectionClosed(), halfClosed(), keptAlive(),

@@ -141,7 +141,7 @@ func (sp spelling) ofInstances(v *api.Version) scenario {
 		Run: func(s *client.Session) {
 			service := s.ServiceBeside(api.Service{Namespace: api.DefaultNamespace, Group: api.DefaultGroup}, "default")
 			i := s.NewInstance(s.CleanUpAfter(service)).With("ephemeral", "true")
-			spelled := s.WithoutDefaults()
+			spelled := s.OnlyPlaced()
 			send := func(step string, r api.Request) { spelled.Send(step, sp.in(r, "namespaceId")) }
 			spelled.RegisterAs("register", sp.in(v.Register(i), "namespaceId"))
 			s.AwaitVisible(until.Listed(s.List, i))
