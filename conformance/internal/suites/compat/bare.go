@@ -81,7 +81,11 @@ func requireOrdinaryRegistration(s *client.Session) {
 
 func (o omission) send(s *client.Session, i api.Instance) {
 	sendBare := func(step string, r api.Request) api.Answer {
-		return s.WithoutDefaults().Send(o.requirement+"."+step, o.from(s.Complete(r)))
+		bare := o.from(s.Complete(r))
+		if r.Method != http.MethodGet && bare.Header["Content-Type"] == "" { // a form would bring that header back
+			return s.WithoutDefaults().Send(o.requirement+"."+step, bare)
+		}
+		return s.OnlyPlaced().Send(o.requirement+"."+step, bare)
 	}
 
 	_ = s.UndoAtEnd("deregister an instance of a test", s.API.Deregister(i)) // it expires without beats
@@ -143,7 +147,7 @@ func groupParameter() scenario {
 			}
 
 			send := func(step string, r api.Request) api.Answer {
-				return s.WithoutDefaults().Send(step, s.Complete(r).With("serviceName", i.Service.Name))
+				return s.OnlyPlaced().Send(step, s.Complete(r).With("serviceName", i.Service.Name))
 			}
 			list := func(step string, service api.Service, _ ...string) api.Answer {
 				return send(step, s.API.ListInstances(service))
