@@ -59,7 +59,8 @@ func hostsIn(body string, value func(host) string) items {
 // hostsOf returns nil if the body is no list of instances.
 func hostsOf(body string) []host {
 	var list struct {
-		Hosts, Data []host
+		Hosts       []host
+		Data        listOfHosts
 		ServiceInfo struct{ Hosts []host }
 	}
 	if json.Unmarshal([]byte(body), &list) != nil {
@@ -72,6 +73,16 @@ func hostsOf(body string) []host {
 		}
 	}
 	return nil
+}
+
+// listOfHosts is an array as over v3, or an object with that array as over v2. Some servers answer over v3 as over v2.
+type listOfHosts []host
+
+func (l *listOfHosts) UnmarshalJSON(data []byte) error {
+	if data[0] == '{' {
+		return json.Unmarshal(data, &struct{ Hosts *[]host }{(*[]host)(l)})
+	}
+	return json.Unmarshal(data, (*[]host)(l))
 }
 
 // inV1AndV3 returns the variants of a request.

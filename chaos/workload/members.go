@@ -86,10 +86,12 @@ func (w *Workload) Version(ctx context.Context, node int) string {
 	return members.Version(ctx, w.nodes[node].HTTPOptions())
 }
 
-// Answers reports whether a node serves clients, or refuses them on purpose.
+// Answers reports whether a node serves clients, or refuses them on purpose. A node is also up if its list cannot be read, or if it refuses
+// the request for what it is. No wait would change that, and the invariants report it.
 func (w *Workload) Answers(ctx context.Context, node int) bool {
 	_, a := w.listInstances(w.service("persistent"))(ctx, w.nodes[node])
-	return a.outcome != history.Failed
+	isUnreadable := a.Status == http.StatusOK && a.Err == "" && a.code() == 0 && a.asAPI().JSON() != nil
+	return a.outcome != history.Failed || isUnreadable || a.refusesRequest()
 }
 
 // readAPIs returns the APIs that a node has.

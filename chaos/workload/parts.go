@@ -124,10 +124,12 @@ func (w *Workload) findInstanceParts(ctx context.Context) error {
 // confirmRefusal repeats a registration that has failed at the start of the run. That was perhaps on another cluster, or only for a moment.
 func (w *Workload) confirmRefusal(ctx context.Context, v *api.Version) {
 	var last answer
+	var refusals constantRefusal
 	w.withTrialInstance(ctx, v, func(_ api.Instance, register func() answer) {
 		poll.Until(ctx, requiredTime, time.Second, func() bool {
 			last = register()
-			return last.outcome != history.Failed
+			refusals.note(last)
+			return last.outcome != history.Failed || refusals.isConstant()
 		})
 	})
 

@@ -132,14 +132,17 @@ func (w *Workload) store(ctx context.Context, it item) error {
 
 	isAccepted := false
 	retry := func(try func() (a answer, problem string)) error {
+		var refusals constantRefusal
 		for {
 			a, problem := try()
+			refusals.note(a)
+
 			switch {
 			case problem == "":
 				return nil
 			case a.outcome == history.Refused:
 				return &storeError{w.refusal(a), a.Status, isAccepted}
-			case isLate(a) || !Sleep(ctx, retryDelay):
+			case isLate(a) || refusals.isConstant() || !Sleep(ctx, retryDelay):
 				return &storeError{errors.New(history.NodeName(a.node) + " " + problem), a.Status, isAccepted}
 			}
 		}
