@@ -45,7 +45,10 @@ func authMutants() []Mutant {
 		mutant("auth.no-bearer", "The header Authorization is ignored.", rewriting(ignoring(`Authorization: `, "Authorization"))).
 			mustFail("wrong-body", "token-accepted.header-{v1,v3}"),
 		mutant("auth.no-token-life", "A login does not say how long its token lives.", rewriting(inResponse(logins, `tokenTtl`, "life"))).
-			mustFail("wrong-body", "login.{v1,v3} login-in-any-mode.{v1,v3}"),
+			mustFail("wrong-body", "login.{v1,v3,query-v1,query-v3} login-in-any-mode.{v1,v3}"),
+		mutant("auth.login-needs-form", "A login with its password in the query is refused.",
+			rewriting(inRequest(`^POST \S*/login\?password=`, `password=`, "ignored="))).
+			mustFail("wrong-body", "login.{query-v1,query-v3}"),
 		mutant("auth.token-life-overstated", "A login says that its token lives ten times as long as it does.",
 			rewriting(inResponse(logins, `"tokenTtl":\d+`, "${0}0"))).
 			mustFail("wrong-body", "token-life.{v1,v3}"),

@@ -83,7 +83,7 @@ func login(v *api.Version) scenario {
 			suites.NewCheck("login.query-*", func(g gomega.Gomega, h engine.History) {
 				suites.RequireRecorded(h, "login-in-query")
 				g.Expect(h).To(loggedIn("login"))
-				g.Expect(h).To(loggedIn("login-in-query"))
+				g.Expect(h).To(loggedInAsClientsExpect("login-in-query"))
 			}),
 			expect("unknown-user", loggedIn("login"), notLoggedIn("unknown-user")),
 			expect("unknown-user-status", loggedIn("login"), match.HaveResponse("unknown-user").WithStatus(http.StatusForbidden)),
