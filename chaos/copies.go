@@ -47,21 +47,30 @@ func copiesOf(finding reports.Problem, number int, scenarios []scenario.Scenario
 
 	// The sightings begin with the worst kind.
 	original := bestSighting(lists.Filter(withItem, func(s reports.Sighting) bool { return s.Kind() == withItem[0].Kind() }))
+	whole, exists := named(scenarios, original.Scenario)
+	if !exists {
+		return copied{}, false
+	}
+
 	s := scenario.Scenario{
 		Name: fmt.Sprintf("%s-copies-%d", original.Scenario, number), Description: finding.Title + ".",
 		Copies: &readback.Copies{Count: readback.MostCopies, Item: original.Violation.Recipe},
 	}
 
-	if whole := named(scenarios, original.Scenario); !original.NeedsNoFault() {
+	if !original.NeedsNoFault() {
 		s.Steps = whole.Steps
 		s.Workload = lists.Filter(whole.Workload, func(e workload.Extra) bool { return e == workload.RaftSnapshot })
 	}
 	return copied{finding, original, s}, true
 }
 
-// named returns a scenario that a run has had.
-func named(scenarios []scenario.Scenario, name string) scenario.Scenario {
-	return scenarios[slices.IndexFunc(scenarios, func(s scenario.Scenario) bool { return s.Name == name })]
+// named returns the scenario of a name. The area of a check that concerns the whole run names none.
+func named(scenarios []scenario.Scenario, name string) (_ scenario.Scenario, exists bool) {
+	i := slices.IndexFunc(scenarios, func(s scenario.Scenario) bool { return s.Name == name })
+	if i < 0 {
+		return scenario.Scenario{}, false
+	}
+	return scenarios[i], true
 }
 
 // runCopies repeats the remaining findings on the new build. The old build gets the copies that have shown their finding again.
@@ -207,7 +216,10 @@ func Reproductions(run *reports.Run, scenarios []scenario.Scenario) (all []Repro
 		if len(finding.Sightings) > 0 {
 			name = bestSighting(finding.Sightings).Scenario
 		}
-		found := named(scenarios, name)
+		found, exists := named(scenarios, name)
+		if !exists {
+			continue
+		}
 		whole := scenario.Scenario{Name: found.Name, Description: found.Description, Workload: found.Workload, Copies: found.Copies, Steps: found.Steps}
 
 		one, hasCopies := copiesOf(finding, i+1, scenarios)
