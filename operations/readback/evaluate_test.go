@@ -151,9 +151,9 @@ func TestAFurtherWrongAnswerHasItsStartAndItsNodes(t *testing.T) {
 	found := written{answers: [3]string{"20=new 90=new", "20=old 21=old 90=refused 91=refused", "20=old 21=old"}}.evaluate(t, withoutFaults)
 
 	NewWithT(t).Expect(found.Findings).To(HaveExactElements(
-		And(HaveField("Node", 1), HaveField("IsOnlyNode", false)),
-		And(HaveField("Node", 2), HaveField("IsOnlyNode", false)),
-		And(HaveField("Node", 1), HaveField("IsOnlyNode", true), HaveField("From", 90*time.Second)),
+		And(HaveField("Node", 1), HaveField("WrongNodes", 2)),
+		And(HaveField("Node", 2), HaveField("WrongNodes", 2)),
+		And(HaveField("Node", 1), HaveField("WrongNodes", 1), HaveField("From", 90*time.Second)),
 	))
 }
 
