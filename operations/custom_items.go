@@ -7,6 +7,8 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 )
 
 // A user's file has no types of items. This file derives them from the operations and the states.
@@ -24,16 +26,17 @@ func (a *Area) deriveItemTypes() {
 
 	for key, p := range a.Parameters {
 		if !slices.Contains(keys, key) {
-			p.Variants = p.Values.Valid
+			p.Variants = lists.Distinct(p.Values.Valid, itself)
 			continue
 		}
 
-		// Nothing can be appended to an address. A key without a random part can be a number or a version.
+		// A value can name a host that the server contacts. So a twin differs only in a part that the run fills in, or has a value of the file.
 		switch ordinary := p.OrdinaryValue(); {
 		case strings.Contains(ordinary, "{address}"):
 			p.Twin = strings.ReplaceAll(ordinary, "{address}", "127.1.0.7")
 		case strings.Contains(ordinary, "{id}"):
 			p.Class = NameClass
+			p.Twin = strings.ReplaceAll(ordinary, "{id}", "{id}1")
 		default:
 			p.Twin = otherValue(p)
 		}
@@ -63,7 +66,11 @@ func (op *Operation) deletes() bool {
 }
 
 // allInputs also has the parameters in the path and in the fixed fields.
-func (r *Route) allInputs() []string { return slices.Concat(r.Inputs(), r.InTemplates()) }
+func (r *Route) allInputs() []string {
+	return lists.Distinct(slices.Concat(r.Inputs(), r.InTemplates()), itself)
+}
+
+func itself(text string) string { return text }
 
 // otherValue returns the first valid value that is not absent, or "".
 func otherValue(p *Parameter) string {
@@ -115,15 +122,21 @@ func (a *Area) typeCreatedBy(creation *Operation) *ItemType {
 	return t
 }
 
-// keyOf returns the parameters that a creation shares with its first read. A list has none, so the parameters with a random part count too.
+// keyOf returns the parameters that a creation shares with its first read. A list takes no name, so all names of the creation count then.
 func (a *Area) keyOf(creation *Operation) []string {
-	ofRead := a.operationOf(creation.Reads[0]).routes[0].allInputs()
-
-	return slices.DeleteFunc(creation.routes[0].allInputs(), func(key string) bool {
+	isName := func(key string) bool {
 		p := a.Parameters[key]
-		isName := strings.Contains(p.OrdinaryValue(), "{id}") && !p.Values.IsJSON && !strings.ContainsAny(p.OrdinaryValue(), `"|`)
-		return p.Ordinary == nil || (!slices.Contains(ofRead, key) && !isName)
-	})
+		return strings.Contains(p.OrdinaryValue(), "{id}") && !p.Values.IsJSON && !strings.ContainsAny(p.OrdinaryValue(), `"|`)
+	}
+
+	inputs := lists.Filter(creation.routes[0].allInputs(), func(key string) bool { return a.Parameters[key].Ordinary != nil })
+	ofRead := a.operationOf(creation.Reads[0]).routes[0].allInputs()
+	shared := lists.Filter(inputs, func(key string) bool { return slices.Contains(ofRead, key) })
+
+	if slices.ContainsFunc(shared, isName) {
+		return shared
+	}
+	return lists.Filter(inputs, func(key string) bool { return slices.Contains(shared, key) || isName(key) })
 }
 
 func (a *Area) operationOf(step string) *Operation {

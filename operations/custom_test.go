@@ -157,6 +157,27 @@ operations:
 		Deletions: map[string][]string{"acme-drop": {"acme-drop"}, "acme-revoke": {"acme-share", "acme-revoke"}},
 	}}))
 	g.Expect(a.Lists).To(Equal([]string{"acme-list"}))
-	g.Expect(a.Parameters["version"].TwinValue()).To(Equal("2"))
+	g.Expect(a.TwinValue("version")).To(Equal("2"))
 	g.Expect(a.Parameters["format"].Variants).To(Equal([]string{"html"}))
+}
+
+func TestTwinsHaveNoHostThatTheFileLacks(t *testing.T) {
+	g := NewWithT(t)
+	a, err := ParseCustom("hooks.yaml", []byte(`
+parameters:
+  hook: {ordinary: "tck-{id}.example.com"}
+  ip: {ordinary: 10.0.0.5}
+  text: {ordinary: "text-{id}", valid: [changed, changed]}
+  body: {as: {all: "body:"}, ordinary: '{"name":"{hook}"}'}
+states: {saved: [acme-add]}
+operations:
+  - {name: acme-add, routes: {http: "POST /hooks/{hook}"}, parameters: [ip, text, body], reads: [acme-get]}
+  - {name: acme-get, routes: {http: "GET /hooks/{hook}"}, parameters: [ip], given: saved}
+`))
+	g.Expect(err).NotTo(HaveOccurred())
+
+	g.Expect(a.ItemTypes[0].Key).To(ConsistOf("hook", "ip"))
+	g.Expect(a.TwinValue("hook")).To(Equal("tck-{id}1.example.com"))
+	g.Expect(a.TwinValue("ip")).To(BeEmpty())
+	g.Expect(a.Parameters["text"].Variants).To(Equal([]string{"changed"}))
 }

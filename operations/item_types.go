@@ -31,6 +31,8 @@ type ItemType struct {
 	Reads []string `yaml:"reads"`
 	// Key has the parameters that tell two items apart. Without it, the inputs of the creation that name an item do.
 	Key []string `yaml:"key"`
+	// Releases has a range for each step that has its effect only in some releases. The other releases do not get that step.
+	Releases map[string]string `yaml:"releases"`
 }
 
 // KeyOf returns the parameters that tell two items apart, if a route creates them.
@@ -44,8 +46,14 @@ func (t *ItemType) KeyOf(creation *Route) []string {
 // ID returns the name as the ids of checks have it.
 func (t *ItemType) ID() string { return strings.ReplaceAll(strings.ToLower(t.Name), " ", "-") }
 
-// TwinValue returns the template for a second item, whose key differs in this parameter. By default, its name begins with the ordinary name.
-func (p *Parameter) TwinValue() string { return cmp.Or(p.Twin, "$1") }
+// TwinValue returns the template for a second item, whose key differs in a parameter. By default, its name begins with the ordinary name.
+// It returns "" if a user's file has no second value.
+func (a *Area) TwinValue(key string) string {
+	if a.Name == CustomArea {
+		return a.Parameters[key].Twin
+	}
+	return cmp.Or(a.Parameters[key].Twin, "$1")
+}
 
 // IsOfOwner reports whether only the client that has created an ephemeral item sends the operation for that item.
 func (op *Operation) IsOfOwner() bool {

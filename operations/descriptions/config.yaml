@@ -472,6 +472,7 @@ itemTypes:
       deleted: [delete-config]
       deleted over gRPC: [delete-config.grpc]
       deleted by its id: [get-config-details, delete-config-by-id]
+    releases: &tagDeletions {delete-tagged: ..2.4.3, delete-tagged tag=tag_blue: 2.5.0..}
   - name: beta
     onlyForGate: true
     given: config
@@ -487,6 +488,7 @@ itemTypes:
     reads: [get-config, get-tagged, "get-gray grayName=tag_{tag}"]
     creations: {HTTP: [publish-tagged], gRPC: [publish-tagged.grpc]}
     deletions: {deleted by its gray name: [delete-tagged tag=tag_blue], deleted by its tag: [delete-tagged]}
+    releases: *tagDeletions
   - name: gray release
     onlyForGate: true
     given: config

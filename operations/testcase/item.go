@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/internal/lists"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/operations"
 )
 
@@ -86,8 +88,13 @@ func (it *item) bare() *item {
 	return it.with(absent)
 }
 
-// parse returns nil unless the line has all steps.
+// parse returns nil unless the line has all steps that are meant for its release.
 func (it *item) parse(texts ...string) []Step {
+	texts = lists.Filter(texts, func(text string) bool {
+		releases, isLimited := it.kind.Releases[text]
+		return !isLimited || release.MustRange(releases).Contains(it.line.Release)
+	})
+
 	steps := it.line.Parse(texts)
 	isServed := !slices.ContainsFunc(steps, func(s Step) bool { return s.Route != nil && !it.line.Serves(s.Route) })
 	if len(steps) < len(texts) || !isServed {

@@ -70,7 +70,11 @@ func (it *item) apartCases() (all []*Case) {
 	}
 
 	for _, key := range keys {
-		twin := it.withOtherContent().with(operations.Variables{key: it.area.Parameters[key].TwinValue()})
+		value := it.area.TwinValue(key)
+		if value == "" {
+			continue
+		}
+		twin := it.withOtherContent().with(operations.Variables{key: value})
 
 		state := it.state(nil)
 		for i, s := range twin.state(nil) {

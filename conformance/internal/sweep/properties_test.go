@@ -82,19 +82,19 @@ func sendCases(t *testing.T, line string, old *baseline.File, serve server, case
 			}
 		})
 		NewWithT(t).Expect(s.record(t.Context(), protected.Start(t, line), cases, rec)).To(Succeed())
-		time.Sleep(time.Second) // for the delayed writes of a mutant
+		time.Sleep(2 * time.Second) // for the delayed writes of a mutant
 	})
 	return s.options.Answers, differences
 }
 
-// withLateWrites acknowledges the writes of a route, and carries them out a moment later.
-func withLateWrites(route *operations.Route) server {
+// withLateWrites acknowledges the writes of a route, and carries them out later.
+func withLateWrites(route *operations.Route, delay time.Duration) server {
 	return func(r operations.Request, next send.Transport) send.Response {
 		if r.Route != route {
 			return next(r)
 		}
 
-		time.AfterFunc(200*time.Millisecond, func() { next(r) })
+		time.AfterFunc(delay, func() { next(r) })
 		return success(r)
 	}
 }
@@ -166,7 +166,7 @@ func breaking(c *testcase.Case) server {
 
 	switch c.Property {
 	case testcase.AtOnce:
-		return withLateWrites(c.Route)
+		return withLateWrites(c.Route, 200*time.Millisecond)
 	case testcase.Apart:
 		_, key, _ := strings.Cut(strings.TrimSuffix(c.Name, ")"), ", another ")
 		return ignoringKey(key)
@@ -212,7 +212,7 @@ func TestEachBrokenPropertyIsNoticed(t *testing.T) {
 func TestPropertyThatTheOldBuildLacksFailsNothing(t *testing.T) {
 	g := NewWithT(t)
 	c := propertyCases("2.5", testcase.AtOnce)[0]
-	lateWrites := withLateWrites(c.Route)
+	lateWrites := withLateWrites(c.Route, 200*time.Millisecond)
 
 	old, _ := sendCases(t, "2.5", nil, lateWrites, c)
 	_, differences := sendCases(t, "2.5", old, lateWrites, c)
@@ -220,6 +220,50 @@ func TestPropertyThatTheOldBuildLacksFailsNothing(t *testing.T) {
 
 	_, differences = sendCases(t, "2.5", old, passOn, c)
 	g.Expect(differences).NotTo(ContainElement(HaveField("Answer.Part", changes.PartDelay)), "a build that has become quicker")
+}
+
+// longDelay is longer than the pauses of a main run, and within the limit of the catalogue.
+const longDelay = 1500 * time.Millisecond
+
+func TestLongDelayBreaksOnlyThePropertyAtOnce(t *testing.T) {
+	g := NewWithT(t)
+	const line = "2.5"
+	byCheck := gateOf(line).properties()
+
+	atOnce := byCheck["config.sweep.at-once.configuration"][0]
+	lateWrites := withLateWrites(atOnce.Route, longDelay)
+	old, _ := sendCases(t, line, nil, passOn, atOnce)
+	_, differences := sendCases(t, line, old, lateWrites, atOnce)
+	g.Expect(differences).To(ContainElement(HaveField("Answer.Part", changes.PartDelay)))
+
+	lifeCycle := byCheck["config.sweep.life-cycle.configuration"][0]
+	readsWith := func(serve server) (reads []baseline.Answer) {
+		s := gateOf(line)
+		s.intercept = func(next send.Transport) send.Transport {
+			return func(r operations.Request) send.Response { return serve(r, next) }
+		}
+
+		synctest.Test(t, func(t *testing.T) {
+			repeated := observe(t, s, protected.Start(t, line), []*testcase.Case{lifeCycle}, send.LongWaits)
+			reads = lists.Filter(repeated[lifeCycle].Whole.Reads, func(a baseline.Answer) bool { return strings.HasPrefix(a.Route, "get-config.") })
+		})
+		return reads
+	}
+	g.Expect(readsWith(lateWrites)).To(And(Not(BeEmpty()), Equal(readsWith(passOn))))
+}
+
+func TestEachReleaseDeletesATagReleaseInItsOwnWay(t *testing.T) {
+	for line, tag := range map[string]string{"1.4": "", "2.2": "", "2.5": "tag_blue", "3.2": "tag_blue"} {
+		var tags []string
+		for _, p := range testcase.PropertiesOfItems {
+			for _, c := range propertyCases(line, p) {
+				for _, s := range lists.Filter(c.Requests(), func(s testcase.Step) bool { return s.Route.Name == "delete-tagged" }) {
+					tags = append(tags, s.With["tag"])
+				}
+			}
+		}
+		NewWithT(t).Expect(tags).To(HaveEach(tag), line)
+	}
 }
 
 func TestWhatADeletionLeavesInAnotherAreaIsNoticed(t *testing.T) {

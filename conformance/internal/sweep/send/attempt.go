@@ -150,15 +150,15 @@ func (a *Attempt) Wait(ctx context.Context, kind string) {
 		poll.Sleep(ctx, briefPause)
 	case a.visibility == atOnce:
 	case a.run.keepsAnswers(): // most of these cases have no recording that would show a read to be too early
-		a.catchUp(ctx)
+		a.catchUp(ctx, distinctPause)
 	default:
 		poll.Sleep(ctx, briefPause)
 	}
 }
 
-// catchUp waits until the server shows the writes so far.
-func (a *Attempt) catchUp(ctx context.Context) {
-	areVisible := a.run.awaitEarlierWrites(ctx)
+// catchUp waits for the least time, and then until the server shows the writes so far.
+func (a *Attempt) catchUp(ctx context.Context, least time.Duration) {
+	areVisible := a.run.awaitEarlierWrites(ctx, least)
 	if !areVisible {
 		a.discard(unseenWrites)
 	}

@@ -167,7 +167,7 @@ func (a *Attempt) needsLateEffect(c *testcase.Case) bool {
 // awaitLateEffect reads again while the effect differs. Only an attempt that has waited can call its write lost.
 func (a *Attempt) awaitLateEffect(ctx context.Context, c *testcase.Case) {
 	if a.pace != LongWaits {
-		a.catchUp(ctx)
+		a.catchUp(ctx, distinctPause)
 	}
 
 	deadline := time.Now().Add(lateEffect)

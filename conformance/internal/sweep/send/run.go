@@ -138,9 +138,9 @@ func (r *Run) waitOutVisibility(ctx context.Context) {
 }
 
 // awaitEarlierWrites waits until the server shows the writes so far. It returns false if the server is too slow for that.
-func (r *Run) awaitEarlierWrites(ctx context.Context) (areVisible bool) {
+func (r *Run) awaitEarlierWrites(ctx context.Context, least time.Duration) (areVisible bool) {
 	unrecorded := engine.NewRecorder("", time.Now(), func(reports.Event) {})
-	wait := func(s *client.Session) { areVisible = s.AwaitEarlierWrites(distinctPause) }
+	wait := func(s *client.Session) { areVisible = s.AwaitEarlierWrites(least) }
 	_ = client.Run(ctx, r.Target, unrecorded, api.AnyHTTP, wait) // it has no prerequisites
 	return areVisible
 }

@@ -37,7 +37,7 @@ func (a *Attempt) sendSequence(ctx context.Context, c *testcase.Case) {
 
 	for _, s := range c.Reads {
 		if s.Route == nil {
-			a.waitInSequence(ctx, s.Wait)
+			a.waitInSequence(ctx, c, s.Wait)
 		} else {
 			a.Whole.Reads = append(a.Whole.Reads, a.answerTo(ctx, c, s))
 		}
@@ -58,7 +58,7 @@ func (a *Attempt) beginSequence(ctx context.Context, c *testcase.Case) bool {
 
 	for _, s := range c.Given {
 		if s.Route == nil {
-			a.waitInSequence(ctx, s.Wait)
+			a.waitInSequence(ctx, c, s.Wait)
 			continue
 		}
 
@@ -75,11 +75,9 @@ func (a *Attempt) beginSequence(ctx context.Context, c *testcase.Case) bool {
 
 // discardIfExpired discards a life cycle that has taken so long that the server may have dropped its instances or its connections.
 func (a *Attempt) discardIfExpired(c *testcase.Case) {
-	needsHeartbeats := func(s testcase.Step) bool { return s.IsEphemeral() && s.Route.API != operations.GRPC }
-
 	switch {
 	case c.Property == "" || time.Since(a.began) < instanceLife:
-	case c.Route.Area.Name == operations.NamingArea && slices.ContainsFunc(c.Requests(), needsHeartbeats):
+	case hasExpiringInstances(c):
 		a.discard(expiredData)
 	case c.Route.Name == "lock" || c.Route.Name == "unlock":
 		a.discard(expiredData)
@@ -88,8 +86,13 @@ func (a *Attempt) discardIfExpired(c *testcase.Case) {
 	}
 }
 
+func hasExpiringInstances(c *testcase.Case) bool {
+	needsHeartbeats := func(s testcase.Step) bool { return s.IsEphemeral() && s.Route.API != operations.GRPC }
+	return c.Route.Area.Name == operations.NamingArea && slices.ContainsFunc(c.Requests(), needsHeartbeats)
+}
+
 // waitInSequence also waits in a case that runs alone, and until a slow server has caught up.
-func (a *Attempt) waitInSequence(ctx context.Context, kind string) {
+func (a *Attempt) waitInSequence(ctx context.Context, c *testcase.Case, kind string) {
 	switch kind {
 	case testcase.UntilDown, testcase.UntilUp:
 		a.awaitStatus(ctx, kind)
@@ -99,7 +102,12 @@ func (a *Attempt) waitInSequence(ctx context.Context, kind string) {
 		a.waits[len(a.sent)-1] += reloadTime
 	}
 
-	a.catchUp(ctx)
+	// A repetition waits as long as the catalogue allows a write to take. Instances would expire meanwhile, and catchUp watches instances anyway.
+	least := distinctPause
+	if a.pace == LongWaits && c.Property != "" && !hasExpiringInstances(c) {
+		least = client.VisibleWithin()
+	}
+	a.catchUp(ctx, least)
 }
 
 // awaitStatus waits until the server reports a status. If it never does, the reads after the wait show that.

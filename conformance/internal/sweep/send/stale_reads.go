@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/operations/baseline"
 	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -95,7 +96,7 @@ func (t *try) send(ctx context.Context, c *testcase.Case) {
 		early = answers[1:]
 	}
 
-	t.catchUp(ctx)
+	t.catchUp(ctx, client.VisibleWithin()) // an earlier read could be as stale as the first
 	sent := len(t.sent)
 	for i, late := range t.readAll(ctx, c) {
 		t.isStale = append(t.isStale, !t.run.Answers.Agree(baseline.Attempt{Answer: early[i]}, baseline.Attempt{Answer: late}))
