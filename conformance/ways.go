@@ -43,6 +43,7 @@ func findWays(ctx context.Context, env environment, o Options, plan *engine.Plan
 	w := &runWays{options: allowedWrites(env, o, plan, d)}
 	w.options.HasMetRefusal = warm.hasMetRefusal
 	if o.Baseline == nil {
+		w.options.ShowsLostWrites = !knowsDifferences(o, plan)
 		w.used = w.find(ctx, env)
 		return w
 	}
@@ -55,6 +56,16 @@ func findWays(ctx context.Context, env environment, o Options, plan *engine.Plan
 		w.used.Differences = found.Differences
 	}
 	return w
+}
+
+// knowsDifferences reports whether the user learns of the requests that need adjustments: from this run, or from the expectations file.
+func knowsDifferences(o Options, plan *engine.Plan[*fixtures.Target]) bool {
+	for _, c := range plan.Record().Checks {
+		if c.ID == requestForms && c.Applies && c.NotRun == "" {
+			return true
+		}
+	}
+	return slices.ContainsFunc(o.Expectations, func(e reports.Expectation) bool { return e.Covers(requestForms) })
 }
 
 func (w *runWays) find(ctx context.Context, env environment) api.Ways {
