@@ -81,7 +81,7 @@ func TestTheOldBuildGetsTheSameCopies(t *testing.T) {
 	testenv.Repetitive(t)
 
 	losing := omitting(behaviour.StoredServices)
-	for name, c := range map[string]struct {
+	for name, c := range testenv.SomeNamed(t, map[string]struct {
 		// inCopies is the defect of the old build. Its whole scenarios show none, as with a rare race.
 		inCopies func(*behaviour.Behaviour)
 		says     string
@@ -89,7 +89,7 @@ func TestTheOldBuildGetsTheSameCopies(t *testing.T) {
 	}{
 		"it has the race too": {losing, "24 of 24 copies; old build 24 of 24", reports.ExitExpected},
 		"it has not":          {nil, "24 of 24 copies; old build 0 of 24", reports.ExitFailed},
-	} {
+	}, 1) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			g := NewWithT(t)
@@ -132,7 +132,7 @@ func TestALossIsRareOnlyIfItIsOfAKnownKindAndDoesNotComeAgain(t *testing.T) {
 	NewWithT(t).Expect(err).To(Succeed())
 
 	losing := omitting(behaviour.StoredServices)
-	for name, c := range map[string]struct {
+	for name, c := range testenv.SomeNamed(t, map[string]struct {
 		expectations []reports.Expectation
 		again        func(*behaviour.Behaviour)
 		decided      string
@@ -141,7 +141,7 @@ func TestALossIsRareOnlyIfItIsOfAKnownKindAndDoesNotComeAgain(t *testing.T) {
 		"once, of a known kind": {known.Reports(), nil, "rare: 0 of 2 times", reports.ExitExpected},
 		"once, of a new kind":   {nil, nil, "failed: 1 of 1 times", reports.ExitFailed},
 		"again in its copies":   {known.Reports(), losing, "failed: 24 of 24 times", reports.ExitFailed},
-	} {
+	}, 1) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			g := NewWithT(t)

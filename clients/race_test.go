@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/refclient"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -77,6 +78,7 @@ func gateOf(t *testing.T, build clients.Adapter) (run *reports.Run) {
 }
 
 func TestDataRaceIsOneFindingWithItsStacks(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	g := NewWithT(t)
 	run := gateOf(t, racing("exit status 66"))
@@ -105,6 +107,7 @@ func TestDataRaceIsOneFindingWithItsStacks(t *testing.T) {
 }
 
 func TestRaceThatAProgramSurvivesIsNotTheCauseOfItsEnd(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	run := gateOf(t, racing("exit status 2"))
 

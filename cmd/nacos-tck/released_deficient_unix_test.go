@@ -22,6 +22,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -138,6 +139,7 @@ func expectWorseBuildsToFail(t *testing.T, o conformance.Options) {
 }
 
 func TestReleasedBaselineOfADeficientServerKeepsItsMeaning(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	eachReleased(t, "deficient", func(t *testing.T, dir string) {
 		g := NewWithT(t)
@@ -163,6 +165,7 @@ func TestReleasedBaselineOfADeficientServerKeepsItsMeaning(t *testing.T) {
 }
 
 func TestReleasedExpectationsOfADeficientServerKeepTheirMeaning(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	eachReleased(t, "deficient", func(t *testing.T, dir string) {
 		g := NewWithT(t)
@@ -191,6 +194,7 @@ func TestReleasedExpectationsOfADeficientServerKeepTheirMeaning(t *testing.T) {
 }
 
 func TestReleasedFilesWithWaysKeepTheirMeaning(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	eachReleased(t, "ways", func(t *testing.T, dir string) {
 		g := NewWithT(t)

@@ -53,6 +53,7 @@ func passedChecks(r *reports.Run) (ids []string) {
 }
 
 func TestReleasedExpectationsExcuseTheirFailures(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	eachReleased(t, "known.yaml", func(t *testing.T, file string) {
 		args := []string{"conformance", "--line", "2.5", "--defects", "--select", "naming.compat.operations.servers"}
