@@ -90,7 +90,7 @@ func (a Answer) isSame(other Answer) bool {
 		maps.Equal(a.Header, other.Header) && maps.Equal(a.Offsets, other.Offsets)
 }
 
-// WithLastPush returns the answer to a watch with a property that says whether the push with a word has followed.
+// WithLastPush returns the answer to a watch with a property that is true if the push with a word has followed.
 func WithLastPush(a Answer, word string, hasCome bool) Answer {
 	if body, isObject := decodeJSON(string(a.Body)).(map[string]any); isObject {
 		body["followed by "+word] = hasCome

@@ -101,7 +101,7 @@ func (t *try) send(ctx context.Context, c *testcase.Case) {
 	for i, late := range t.readAll(ctx, c) {
 		t.isStale = append(t.isStale, !t.run.Answers.Agree(baseline.Attempt{Answer: early[i]}, baseline.Attempt{Answer: late}))
 	}
-	if c.Rival.Route == nil { // nobody needs the late reads to repeat the case
+	if c.Rival.Route == nil { // the commands that repeat the case need no late reads
 		t.sent = t.sent[:sent]
 	}
 	t.discardIfExpired(c)
