@@ -36,12 +36,13 @@ func unacknowledged() scenario {
 			silent.SetAcks(wire.AckNone)
 			rejecting.SetAcks(wire.AckFail)
 			silent.AwaitNext(message, client.VisibleWithin(), func() { s.Register("register", i.With("metadata", versioned(1))) })
-			silent.AwaitNext(message, client.VisibleWithin(), func() {
+			registerBoth := func() {
 				s.Parallel( // so that a slow network does not separate the pushes
 					func() { s.Register("register-other", other) },
 					func() { s.Register("register-again", i.With("metadata", versioned(2))) },
 				)
-			})
+			}
+			silent.AwaitNext(message, client.VisibleWithin(), func() { rejecting.AwaitNext(message, client.VisibleWithin(), registerBoth) })
 			s.Sleep(100 * time.Millisecond) // so that the pushes are certainly before the mark
 			s.Mark("pushed")
 			s.Sleep(length)
