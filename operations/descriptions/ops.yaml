@@ -136,11 +136,11 @@ operations:
       defaultCacheMillis: {with: entry=defaultCacheMillis value=2000}
       too small a defaultCacheMillis: {with: entry=defaultCacheMillis value=999}
       serviceStatusSynchronizationPeriodMillis: {with: entry=serviceStatusSynchronizationPeriodMillis value=6000}
-      pushVersion of Java: {with: "entry=pushVersion value=java:9.0.0 shown=pushJavaVersion restored=java:{previous}"}
-      pushVersion of Go: {with: "entry=pushVersion value=go:9.0.0 shown=pushGoVersion restored=go:{previous}"}
-      pushVersion of Python: {with: "entry=pushVersion value=python:9.0.0 shown=pushPythonVersion restored=python:{previous}"}
-      pushVersion of C: {with: "entry=pushVersion value=c:9.0.0 shown=pushCVersion restored=c:{previous}"}
-      pushVersion of CSharp: {with: "entry=pushVersion value=csharp:9.0.0 shown=pushCSharpVersion restored=csharp:{previous}"}
+      pushVersion of Java: {with: "entry=pushVersion value=java:9.2.0 shown=pushJavaVersion|pushVersionOfJava restored=java:{previous}"}
+      pushVersion of Go: {with: "entry=pushVersion value=go:9.2.0 shown=pushGoVersion|pushVersionOfGo restored=go:{previous}"}
+      pushVersion of Python: {with: "entry=pushVersion value=python:9.2.0 shown=pushPythonVersion|pushVersionOfPython restored=python:{previous}"}
+      pushVersion of C: {with: "entry=pushVersion value=c:9.2.0 shown=pushCVersion|pushVersionOfC restored=c:{previous}"}
+      pushVersion of CSharp: {with: "entry=pushVersion value=csharp:9.2.0 shown=pushCSharpVersion|pushVersionOfCsharp restored=csharp:{previous}"}
       pushVersion of an unknown client: {with: entry=pushVersion value=none:9.0.0 shown=pushEnabled, noUndo: true}
       tcpHealthParams: {with: 'entry=tcpHealthParams value={"max":6000,"min":600,"factor":0.5}'}
       httpHealthParams: {with: 'entry=httpHealthParams value={"max":6000,"min":600,"factor":0.5}'}

@@ -1,6 +1,7 @@
 package testcase
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -17,8 +18,8 @@ func (l *Line) ExtraCases(known []*Case) []*Case {
 	if base.Route.EndsWith != "" {
 		return []*Case{l.withoutMatch(base)}
 	}
-	if base.Route.ChangesServer { // only the described cases have an undo
-		return nil
+	if base.Route.ChangesServer {
+		return badSettings(known)
 	}
 
 	all := slices.Concat(l.repetitions(base), otherSpellings(base), BadInputs(base), l.updates(base), l.combinations(base), l.readProperties(known))
@@ -36,6 +37,44 @@ func (l *Line) ExtraCases(known []*Case) []*Case {
 		}
 		return isKnown
 	})
+}
+
+// badSettings returns each described change of the server with an invalid value. A server has other code for the value of each
+// setting. Only an input that the undo sets back gets such a value.
+func badSettings(known []*Case) (all []*Case) {
+	r := known[0].Route
+	isSent := map[string]bool{}
+
+	for _, key := range restoredInputs(r) {
+		for _, described := range known {
+			c := *described
+			c.ForRequest = operations.Variables{key: invalidValue}
+
+			request := fmt.Sprint(c.State, r.Request(c.ForRequestAndReads.And(c.ForRequest)).FieldsIn(""))
+			if c.Cleanup == NoUndo || c.Class == Malformed || c.Class == ByCaller || isSent[request] {
+				continue
+			}
+			isSent[request] = true
+
+			c.Name += " " + describeValue(r.NameOf(key), r.Area.Parameters[key], invalidValue)
+			c.Class = Malformed
+			c.Input = Variation
+			c.Origin = Extra
+			all = append(all, &c)
+		}
+	}
+	return all
+}
+
+// restoredInputs returns the parameters of a route to which its undo gives other values.
+func restoredInputs(r *operations.Route) (keys []string) {
+	for _, undo := range r.Undo {
+		if name, with, _ := strings.Cut(undo, " "); name == r.Name {
+			keys = slices.AppendSeq(keys, maps.Keys(ParseVariables(with)))
+		}
+	}
+	slices.Sort(keys)
+	return keys
 }
 
 // SpoilsLists reports whether a case can spoil the answers to all others, whatever their names. Nacos stores a subscription over gRPC
