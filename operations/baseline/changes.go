@@ -188,7 +188,9 @@ func (f *File) betweenAnswers(old, now Answer) (all []Change) {
 	}
 
 	for _, d := range compare.Differences(facts, oldFacts) {
-		all = append(all, changeOf(d, now))
+		if !isSameTimeOfError(d, now) {
+			all = append(all, changeOf(d, now))
+		}
 	}
 	all = append(all, f.shifts(old, now)...)
 

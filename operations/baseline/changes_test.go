@@ -173,3 +173,18 @@ func TestTheValueOfAChangeIsWhatMostAttemptsAnswer(t *testing.T) {
 func TestNodesNeedNotAgreeOnEmptyValues(t *testing.T) {
 	NewWithT(t).Expect(New().FactsAcrossNodes(withBody(`{"a":"","b":null,"c":0}`))).To(Equal(compare.Facts{"c": "0"}))
 }
+
+func TestTheTimeOfAnErrorDoesNotDependOnAnEarlierError(t *testing.T) {
+	changes := func(outcome compare.Outcome, now string) []Change {
+		answer := func(relation string) Attempt {
+			return Attempt{Answer: answerWith(outcome, 500, `{"timestamp":"`+relation+`"}`)}
+		}
+		return New().between(answer("{date}"), answer(now))
+	}
+
+	g := NewWithT(t)
+	g.Expect(changes(compare.Refused, "{date, later than before}")).To(BeEmpty())
+	g.Expect(changes(compare.Refused, "{date, earlier than before}")).To(HaveLen(1))
+	g.Expect(changes(compare.Refused, "{time, unchanged}")).To(HaveLen(1))
+	g.Expect(changes(compare.Accepted, "{date, unchanged}")).To(HaveLen(1))
+}

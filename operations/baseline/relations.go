@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/nacos-tck/nacos-tck/operations/compare"
 )
 
 // Marks has the times and ids of an answer by their paths.
@@ -170,6 +172,13 @@ func relateTime(m *masker, p property) (any, bool) {
 // laterAsUnchanged hides whether a time has advanced. It keeps a time that has gone back.
 func laterAsUnchanged(relation string) any {
 	return strings.Replace(relation, ", later than before}", ", unchanged}", 1)
+}
+
+// isSameTimeOfError reports whether the time in an error page differs only because the same read has also failed before the write.
+// That earlier read is not compared, and may have come before the server had loaded the data of the case.
+func isSameTimeOfError(d compare.Difference, now Answer) bool {
+	alone := func(relation string) string { return strings.Replace(relation, ", unchanged}", "}", 1) }
+	return now.Outcome != compare.Accepted && isRelation(d.Found) && alone(d.Found) == alone(d.Expected)
 }
 
 // word chooses by the sign of a number.

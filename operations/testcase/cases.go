@@ -36,6 +36,8 @@ type Case struct {
 	Risk     Risk
 	Schedule Schedule
 	Cleanup  Cleanup
+	// IsAtLimit is true if a value is as large as the server allows, or just larger.
+	IsAtLimit bool
 
 	// Property is empty unless the case tests how several requests relate.
 	Property Property

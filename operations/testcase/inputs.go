@@ -106,6 +106,7 @@ func (c *Case) withGenerated(key string, value operations.Generated) *Case {
 	v.Input = Generated
 	if value.IsAtLimit { // several such values at once could exhaust the memory of the server
 		v.Schedule = Alone
+		v.IsAtLimit = true
 	}
 
 	change := operations.Variables{key: value.Template}

@@ -31,6 +31,8 @@ const (
 	reloadTime = 17 * time.Second
 	// instanceLife is how long an instance without heartbeats certainly stays healthy.
 	instanceLife = 14 * time.Second
+	// remainsLife is a little less than the time for which Nacos keeps an empty service, and the metadata of an instance that is gone.
+	remainsLife = 55 * time.Second
 	// lockLife is a little less than the ordinary time of a lock.
 	lockLife = 29 * time.Second
 	// lateEffect is how much longer a repeated case reads, until it sees the recorded effect.
@@ -55,6 +57,8 @@ type Attempt struct {
 	// The attempt has the schedule and the origin of its case.
 	schedule testcase.Schedule
 	origin   testcase.Origin
+	// hasLargeValue is true if even a server with little load may take seconds for a request.
+	hasLargeValue bool
 	// Cleanup holds for the next requests.
 	Cleanup testcase.Cleanup
 

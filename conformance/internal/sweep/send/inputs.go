@@ -132,6 +132,7 @@ func (r *Run) sendUpToRestart(ctx context.Context, c *testcase.Case) (a *Attempt
 	for range triesPerRestart {
 		a = r.NewAttempt(LongWaits)
 		a.Cleanup = testcase.NoUndo
+		a.hasLargeValue = c.IsAtLimit
 		a.sendSequence(ctx, &firstPart)
 		a.close(ctx)
 

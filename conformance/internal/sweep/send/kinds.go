@@ -32,7 +32,8 @@ const (
 	lateAnswer       DiscardReason = "late-answer"
 	unseenWrites     DiscardReason = "unseen-writes" // the server has not caught up with the earlier writes
 	failedConnection DiscardReason = "failed-connection"
+	fullQueue        DiscardReason = "full-queue"
 	slowSetup        DiscardReason = "slow-setup"
-	expiredData      DiscardReason = "expired-data" // instances or locks
+	expiredData      DiscardReason = "expired-data" // instances, locks or empty services
 	lostConnection   DiscardReason = "lost-connection"
 )

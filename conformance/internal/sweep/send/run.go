@@ -54,8 +54,9 @@ type Run struct {
 	hasOtherSettings bool
 	// expectCases adds repetitions to the progress of the run. It can be nil.
 	expectCases func(int)
-	// turns limits the requests on the server, places the cases under way, and alone the cases that must not run side by side.
-	turns, places, alone chan struct{}
+	turns       *client.Turns
+	// places limits the cases under way, and alone the cases that must not run side by side.
+	places, alone chan struct{}
 
 	clientsMu sync.Mutex
 	clients   map[clientKey]*wire.HTTPClient
@@ -82,7 +83,7 @@ func NewRun(target *fixtures.Target, d *testcase.Deployment, oracle *judge.Oracl
 	return &Run{
 		Line: d.Line, Deployment: d, Oracle: oracle, Answers: answers, Target: target,
 		space: newID(), secret: strings.ToLower(rand.Text()),
-		turns: make(chan struct{}, mostRequests), places: make(chan struct{}, places), alone: make(chan struct{}, 1),
+		turns: client.NewTurns(mostRequests), places: make(chan struct{}, places), alone: make(chan struct{}, 1),
 		clients: map[clientKey]*wire.HTTPClient{},
 	}
 }
@@ -90,7 +91,7 @@ func NewRun(target *fixtures.Target, d *testcase.Deployment, oracle *judge.Oracl
 func (r *Run) keepsAnswers() bool { return r.Answers != nil }
 
 // AllowRequests sets how many requests may be on the server at once. Call it before the first request.
-func (r *Run) AllowRequests(most int) { r.turns = make(chan struct{}, most) }
+func (r *Run) AllowRequests(most int) { r.turns = client.NewTurns(most) }
 
 // CloseClients closes the HTTP connections of the run.
 func (r *Run) CloseClients() {
@@ -100,17 +101,14 @@ func (r *Run) CloseClients() {
 }
 
 // TakeTurn waits until the server may get another request.
-func (r *Run) TakeTurn() (end func()) {
-	r.turns <- struct{}{}
-	return func() { <-r.turns }
-}
+func (r *Run) TakeTurn() (end func()) { return r.turns.Take() }
 
-// takeTurnFor waits until the server may get a request of a route.
-func (r *Run) takeTurnFor(ctx context.Context, route *operations.Route) (end func()) {
+// turnsFor returns the turns for the requests of a route.
+func (r *Run) turnsFor(ctx context.Context, route *operations.Route) *client.Turns {
 	if route.Area.OwnTurns == 0 {
-		return r.TakeTurn()
+		return r.turns
 	}
-	return client.AwaitTurn(ctx, route.Area, route.Area.OwnTurns)
+	return client.SharedTurns(ctx, route.Area, route.Area.OwnTurns)
 }
 
 func (r *Run) httpClient(isConsole bool, credentials wire.Credentials) *wire.HTTPClient {
@@ -304,10 +302,8 @@ func (a *Attempt) attemptAll(ctx context.Context, cases []*testcase.Case, record
 			continue
 		}
 
-		// A new case queues behind the requests of the others. So a slow server gets fewer at once, and their instances do not expire.
 		a.run.places <- struct{}{}
-		endTurn := a.run.takeTurnFor(ctx, c.Route)
-		endTurn()
+		a.run.turnsFor(ctx, c.Route).AwaitRoom()
 
 		attempts.Go(func() {
 			defer func() { <-a.run.places }()

@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/operations/baseline"
 	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -25,6 +26,8 @@ const (
 	QuickAnswer = time.Second
 	// fewestControls is how many such reads show that. Fewer can have followed a pause of the whole server.
 	fewestControls = 3
+	// largeValueTimeout is for a value at the limit of its size. A busy Nacos takes more than 10 s to store a skill of 50 MB.
+	largeValueTimeout = time.Minute
 )
 
 // exchange is a request with its response, as evidence.
@@ -50,17 +53,26 @@ func (a *Attempt) Send(ctx context.Context, r *operations.Route, with operations
 // sendBroken is send with further variables that make the request malformed.
 func (a *Attempt) sendBroken(ctx context.Context, r *operations.Route, with, broken operations.Variables) Response {
 	send := a.Prepare(ctx, r, with, broken)
-	defer a.run.takeTurnFor(ctx, r)()
+	defer a.run.turnsFor(ctx, r).Take()()
 
-	// The time alone decides about a repetition, so a quick answer that lacks data still counts.
-	const mostTries = 4
+	// The last try counts, so a route that never works is no overload.
+	const mostTries, afterFullQueue = 4, 200 * time.Millisecond
 	for try := 1; ; try++ {
 		began := time.Now()
 		answer := send()
 
+		// The time alone decides that, so a quick answer that lacks data still counts.
 		mayLackData := r.GivesUpAfter > 0 && time.Since(began) >= r.GivesUpAfter && answer.Status == http.StatusOK
-		if !mayLackData || try == mostTries {
+		hasFullQueue := baseline.HasFullQueue(answer.Body)
+
+		switch {
+		case hasFullQueue && r.IsWrite(): // a part of the write may have been made, so it cannot be sent again
+			a.discard(fullQueue)
 			return answer
+		case try == mostTries, !mayLackData && !hasFullQueue:
+			return answer
+		case hasFullQueue:
+			poll.Sleep(ctx, afterFullQueue)
 		}
 	}
 }
@@ -173,7 +185,11 @@ func (a *Attempt) transmit(ctx context.Context, conn *session.Conn, r operations
 	if ctx.Err() != nil {
 		return Failed(ctx.Err())
 	}
-	limited, cancel := context.WithTimeout(context.WithoutCancel(ctx), client.RequestTimeout)
+	timeout := client.RequestTimeout
+	if a.hasLargeValue {
+		timeout = largeValueTimeout
+	}
+	limited, cancel := context.WithTimeout(context.WithoutCancel(ctx), timeout)
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { time.AfterFunc(time.Second, cancel) })()
 
@@ -191,7 +207,7 @@ func (a *Attempt) transmit(ctx context.Context, conn *session.Conn, r operations
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.exchanges = append(a.exchanges, x)
-	if x.received.Sub(x.sent) > SlowAnswer && !isHanging {
+	if x.received.Sub(x.sent) > SlowAnswer && !isHanging && (!a.hasLargeValue || answer.IsMissing()) {
 		a.discard(lateAnswer)
 	}
 	return answer

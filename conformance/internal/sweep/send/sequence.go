@@ -73,11 +73,13 @@ func (a *Attempt) beginSequence(ctx context.Context, c *testcase.Case) bool {
 	return true
 }
 
-// discardIfExpired discards a life cycle that has taken so long that the server may have dropped its instances or its connections.
+// discardIfExpired discards a life cycle that has taken so long that the server may have dropped its data or its connections.
 func (a *Attempt) discardIfExpired(c *testcase.Case) {
 	switch {
 	case c.Property == "" || time.Since(a.began) < instanceLife:
 	case hasExpiringInstances(c):
+		a.discard(expiredData)
+	case c.Route.Area.Name == operations.NamingArea && time.Since(a.began) >= remainsLife:
 		a.discard(expiredData)
 	case c.Route.Name == "lock" || c.Route.Name == "unlock":
 		a.discard(expiredData)

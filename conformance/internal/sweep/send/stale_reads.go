@@ -62,9 +62,7 @@ func (a *Attempt) makeTries(ctx context.Context, c *testcase.Case, count int) []
 		t.origin = a.origin
 		t.sent = slices.Clone(a.sent)
 
-		endTurn := a.run.takeTurnFor(ctx, c.Route) // as a new case does, a try queues behind the requests of the others
-		endTurn()
-
+		a.run.turnsFor(ctx, c.Route).AwaitRoom()
 		running.Go(func() {
 			defer t.close(ctx)
 			t.send(ctx, c)
@@ -122,7 +120,7 @@ func (t *try) sendWithoutPause(ctx context.Context, c *testcase.Case, steps ...t
 	}
 
 	var responses []Response
-	endTurn := t.run.takeTurnFor(ctx, c.Route)
+	endTurn := t.run.turnsFor(ctx, c.Route).Take()
 	for _, send := range requests {
 		responses = append(responses, send())
 	}
@@ -130,6 +128,9 @@ func (t *try) sendWithoutPause(ctx context.Context, c *testcase.Case, steps ...t
 
 	for i, s := range steps {
 		all = append(all, t.wholeAnswer(c, s, responses[i]))
+		if baseline.HasFullQueue(responses[i].Body) {
+			t.discard(fullQueue)
+		}
 	}
 	return all
 }
