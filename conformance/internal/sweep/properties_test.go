@@ -15,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/send"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
@@ -55,6 +56,12 @@ func gateOf(line string) *Sweep {
 
 // propertyCases returns the cases of a property that the reference server can get.
 func propertyCases(line string, p testcase.Property) []*testcase.Case {
+	return slices.DeleteFunc(allPropertyCases(line, p), isOfAIRegistry)
+}
+
+func isOfAIRegistry(c *testcase.Case) bool { return c.Route.Area.Name == "ai" }
+
+func allPropertyCases(line string, p testcase.Property) []*testcase.Case {
 	s := gateOf(line)
 
 	var all []*testcase.Case
@@ -63,27 +70,32 @@ func propertyCases(line string, p testcase.Property) []*testcase.Case {
 			all = append(all, byCheck[check]...)
 		}
 	}
-	return lists.Filter(all, func(c *testcase.Case) bool { return c.Property == p && c.Route.Area.Name != "ai" })
+	return lists.Filter(all, func(c *testcase.Case) bool { return c.Property == p })
 }
 
 // sendCases returns the answers of the reference server, and how they differ from a baseline.
-func sendCases(t *testing.T, line string, old *baseline.File, serve server, cases ...*testcase.Case) (*baseline.File, []reports.Difference) {
-	s := gateOf(line)
+func sendCases(t *testing.T, line string, old *baseline.File, serve server, cases ...*testcase.Case) (answers *baseline.File, differences []reports.Difference) {
+	synctest.Test(t, func(t *testing.T) {
+		answers, differences = sendCasesTo(t, protected.Start(t, line), old, serve, cases...)
+		time.Sleep(2 * time.Second) // for the delayed writes of a mutant
+	})
+	return answers, differences
+}
+
+func sendCasesTo(t *testing.T, target *fixtures.Target, old *baseline.File, serve server, cases ...*testcase.Case) (*baseline.File, []reports.Difference) {
+	s := gateOf(target.Line)
 	s.oracle.Baseline = old
 	s.intercept = func(next send.Transport) send.Transport {
 		return func(r operations.Request) send.Response { return serve(r, next) }
 	}
 
 	var differences []reports.Difference
-	synctest.Test(t, func(t *testing.T) {
-		rec := engine.NewRecorder("", time.Now(), func(e reports.Event) {
-			if strings.HasSuffix(e.Name, judge.ComparedEvent("")) {
-				differences = append(differences, judge.Decode[reports.BaselineComparison](e).Differences...)
-			}
-		})
-		NewWithT(t).Expect(s.record(t.Context(), protected.Start(t, line), cases, rec)).To(Succeed())
-		time.Sleep(2 * time.Second) // for the delayed writes of a mutant
+	rec := engine.NewRecorder("", time.Now(), func(e reports.Event) {
+		if strings.HasSuffix(e.Name, judge.ComparedEvent("")) {
+			differences = append(differences, judge.Decode[reports.BaselineComparison](e).Differences...)
+		}
 	})
+	NewWithT(t).Expect(s.record(t.Context(), target, cases, rec)).To(Succeed())
 	return s.options.Answers, differences
 }
 
@@ -181,8 +193,15 @@ func breaking(c *testcase.Case) server {
 	return withoutEffect(c.Route)
 }
 
-// TestEachBrokenPropertyIsNoticed breaks each property for each kind of item. Some of its cases must then differ. It leaves out the effect
-// of the mutant on the acknowledgement.
+// showsBroken leaves out the effect of a mutant on the acknowledgement.
+func showsBroken(p testcase.Property, differences []reports.Difference) bool {
+	return slices.ContainsFunc(differences, func(d reports.Difference) bool {
+		isOfRead := d.Answer.Step > 0 || d.Answer.IsBlocked || p == testcase.Pages || p == testcase.Apart
+		return isOfRead && (p != testcase.AtOnce || d.Answer.Part == changes.PartDelay) && strings.Contains(d.Case, string(p))
+	})
+}
+
+// TestEachBrokenPropertyIsNoticed breaks each property for each kind of item. Some of its cases must then differ.
 func TestEachBrokenPropertyIsNoticed(t *testing.T) {
 	testenv.Repetitive(t)
 	const line = "3.2"
@@ -198,10 +217,7 @@ func TestEachBrokenPropertyIsNoticed(t *testing.T) {
 
 				isNoticed := func(c *testcase.Case) bool {
 					_, differences := sendCases(t, line, old, breaking(c), c)
-					return slices.ContainsFunc(differences, func(d reports.Difference) bool {
-						isOfRead := d.Answer.Step > 0 || d.Answer.IsBlocked || p == testcase.Pages || p == testcase.Apart
-						return isOfRead && (p != testcase.AtOnce || d.Answer.Part == changes.PartDelay) && strings.Contains(d.Case, string(p))
-					})
+					return showsBroken(p, differences)
 				}
 				NewWithT(t).Expect(slices.ContainsFunc(cases, isNoticed)).To(BeTrue(), "a server that breaks the property")
 			})
