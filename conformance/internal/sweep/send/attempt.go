@@ -148,6 +148,9 @@ func (a *Attempt) Wait(ctx context.Context, kind string) {
 	switch {
 	case kind == testcase.Reload:
 		poll.Sleep(ctx, reloadTime)
+	case a.visibility == afterConfigCache:
+		a.catchUp(ctx, distinctPause)
+		a.run.awaitConfigCache(ctx)
 	case a.pace == LongWaits && a.visibility != atOnce:
 		a.run.waitOutVisibility(ctx)
 	case a.pace == LongWaits:

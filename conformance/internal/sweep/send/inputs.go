@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep/judge"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/operations/testcase"
 )
@@ -82,10 +83,15 @@ func (r *Run) attemptsOfRound(cases []*testcase.Case, round int) (all []*restart
 
 func (r *Run) sendAroundRestart(ctx context.Context, attempts []*restartedAttempt, rec *engine.Recorder) error {
 	r.AwaitStorage(ctx) // a server that has just started refuses some writes
-	r.sideBySide(attempts, func(made *restartedAttempt) {
-		made.attempt = r.sendUpToRestart(ctx, made.c)
-		rec.CountCase() // the reads after the restart take little time
-	})
+
+	// While the database stores a large value, other writes would get no answer in time.
+	for _, areLarge := range []bool{false, true} {
+		together := lists.Filter(attempts, func(made *restartedAttempt) bool { return made.c.IsAtLimit == areLarge })
+		r.sideBySide(together, func(made *restartedAttempt) {
+			made.attempt = r.sendUpToRestart(ctx, made.c)
+			rec.CountCase() // the reads after the restart take little time
+		})
+	}
 
 	// Nacos replays its log in order, so the last write shows when it has loaded all data.
 	isLoaded := r.AwaitStorage(ctx)

@@ -260,6 +260,9 @@ func (a *Attempt) createShared(ctx context.Context, state sharedState, steps []t
 		a.Variables["space"] = a.Variables["id"]
 	}
 	a.chooseNamespace(state.area)
+	if state.area.IsUnrecorded && state.area.InDatabase {
+		a.visibility = afterConfigCache
+	}
 
 	began := time.Now()
 	// Not every server keeps instances for as long as their metadata asks, and no recording would show that they have expired.
@@ -381,11 +384,11 @@ func (a *Attempt) whyUnusable(c *testcase.Case) DiscardReason {
 	return Usable
 }
 
-// mayHaveExpired reports whether a read has come too late for the instances of the shared state. Most reads are of the twins, whose
-// instances ask for long timeouts. Repeating those would keep a server that is slow throughout from finishing.
+// mayHaveExpired reports whether a read has come too late for the shared state. Most reads are of the twins, whose instances ask for
+// long timeouts. Repeating those would keep a server that is slow throughout from finishing. But the twins also have an empty service.
 func (a *Attempt) mayHaveExpired(c *testcase.Case) bool {
 	isOfTwins := c.State == twinsState && c.ForAllSteps == nil
-	return a.hasOutlivedData() && (!isOfTwins || a.creation <= instanceLife/3)
+	return a.hasOutlivedData() && (!isOfTwins || a.creation <= instanceLife/3 || time.Since(a.began) >= remainsLife)
 }
 
 // hasLostIdleConnection reports whether the server has closed a connection of a shared state that has lasted for a while. A busy Nacos
