@@ -14,7 +14,7 @@ import (
 // The checks of the entry are quickest to run. If they do not show exactly this entry, the command repeats the run, and names the entry.
 func (e entry) Accept(r *Run) string {
 	choice := "--select " + strings.Join(e.checkIDs(), ",")
-	if e.sharesChecks || e.NeedsEarlierRequests || e.IsWidespread() {
+	if e.sharesChecks || e.needsWholeRun() || e.IsWidespread() {
 		choice = r.selectFlag()
 	}
 	if choice == r.selectFlag() && r.acceptsByID() {

@@ -240,3 +240,13 @@ func TestAStoppedRunSaysThatItsChangesAreNotConfirmed(t *testing.T) {
 	log.Stop = &Stop{Reason: "the server stopped responding"}
 	g.Expect(gateMarkdown(Assemble(log))).To(doubt)
 }
+
+// One check alone has too few errors to fail a run.
+func TestTheCommandOfIntermittentErrorsRepeatsTheWholeRun(t *testing.T) {
+	run := &Run{}
+	run.Selection.Select = []string{"chosen"}
+
+	var errors entry
+	errors.Differences = []*changes.Member{{Difference: Difference{Case: "GET /a", Check: "a.get.1", Count: 3}}}
+	NewWithT(t).Expect(errors.selection(run)).To(Equal("--select chosen"))
+}

@@ -128,7 +128,7 @@ func (e entry) finding() Finding {
 // left out. The baseline would lack such a check.
 func (e entry) selection(r *Run) string {
 	const mostSelectors = 6
-	if e.NeedsEarlierRequests {
+	if e.needsWholeRun() {
 		return r.selectFlag()
 	}
 
@@ -141,6 +141,11 @@ func (e entry) selection(r *Run) string {
 		selectors = parents
 	}
 	return "--select " + strings.Join(selectors, ",")
+}
+
+// needsWholeRun is true for damage by earlier requests, and for intermittent errors, which all checks of a run count together.
+func (e entry) needsWholeRun() bool {
+	return e.NeedsEarlierRequests || slices.ContainsFunc(e.Differences, func(d *changes.Member) bool { return d.Count > 0 })
 }
 
 // selectedParentOf returns an id without its last part, if the run has selected all checks below that parent. Otherwise it returns the id.

@@ -31,13 +31,8 @@ const (
 // MayBeTimeout reports whether an error can be a timeout within an overloaded server. With Derby, simultaneous inserts can
 // fail with a lock timeout after only a second. Source: measured on 1.4.8 and 2.5.1.
 func MayBeTimeout(took time.Duration, body string) bool {
-	return took > 3*time.Second || strings.Contains(body, "A lock could not be obtained within the time requested") || HasFullQueue(body)
+	return took > 3*time.Second || strings.Contains(body, "A lock could not be obtained within the time requested")
 }
-
-// HasFullQueue reports whether Nacos has refused a request, because four searches for configurations were already waiting. Most
-// requests of the AI registry make such a search.
-// Source: nacos 3.2.2 config/server/service/ConfigDetailService.java, findConfigInfoPage
-func HasFullQueue(body string) bool { return strings.Contains(body, "server limit match") }
 
 // Error is one request that a server has failed, or has answered wrongly.
 type Error struct {

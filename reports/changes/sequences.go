@@ -15,24 +15,28 @@ func (d Difference) isOfSequence() bool { return d.answer().Item != "" }
 // explainSequences makes a simpler case the leader, if that case shows the same change at the same operation. A sequence then only
 // leads an entry if no single request shows the change.
 func explainSequences(all []*Member) {
-	simpler := map[sighting]*Member{}
+	simpler := map[sighting][]*Member{}
 	for _, d := range all {
 		if d.Answer != nil && !d.Answer.IsBlocked && d.Answer.AgedItem == "" && !d.isOfSequence() {
-			simpler[d.sightingAt(d.Answer.Operation)] = d
+			at := d.sightingAt(d.Answer.Operation)
+			simpler[at] = append(simpler[at], d)
 		}
 	}
 
 	for _, d := range lists.Filter(unexplained(all), (*Member).isOfSequence) {
-		other := simpler[d.sightingAt(d.Answer.Operation)]
-		if other == nil || other.root() == d {
-			continue
-		}
-
-		// A route that is only wrong for some parameter explains no lost data in a case without that parameter.
-		if other.Answer.IsOrdinary || !d.Answer.isOfItems() || haveCommon(other.Answer.Inputs, d.Answer.Inputs) {
-			d.leader = other
+		alike := simpler[d.sightingAt(d.Answer.Operation)]
+		if at := slices.IndexFunc(alike, d.mayFollow); at >= 0 {
+			d.leader = alike[at]
 		}
 	}
+}
+
+// mayFollow reports whether a simpler case with the same change can explain a sequence. A route that is only wrong for some parameter
+// explains no other data and no other status in a sequence without that parameter. Accepting the first would accept the second.
+func (d *Member) mayFollow(simpler *Member) bool {
+	isOfData := d.Answer.isOfItems() || d.Answer.form() == otherValue || d.Answer.Part == PartStatus
+	needsOtherInput := !simpler.Answer.IsOrdinary && !haveCommon(simpler.Answer.Inputs, d.Answer.Inputs)
+	return simpler.root() != d && (!isOfData || !needsOtherInput)
 }
 
 // byItem joins the changes that only sequences show, if they need the same variant of an item, or else the same kind of item.

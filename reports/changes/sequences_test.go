@@ -30,6 +30,9 @@ func TestSequencesWithOneCauseShareAnEntryThatNamesTheirProperty(t *testing.T) {
 		d.Answer.Part = PartDelay
 		return d
 	}
+	forTag := read("Get", "a")
+	forTag.Answer.IsOrdinary = false
+	forTag.Answer.Inputs = []string{"tag"}
 
 	for name, row := range map[string]struct {
 		differences []Difference
@@ -38,6 +41,10 @@ func TestSequencesWithOneCauseShareAnEntryThatNamesTheirProperty(t *testing.T) {
 		"a read that is always wrong": {
 			[]Difference{inSequence("apart", "beta", "", read("Get", "a")), read("Get", "a")},
 			[]string{"Get returns another value of a"},
+		},
+		"a read that is only wrong for an input that the sequence lacks": {
+			[]Difference{inSequence("apart", "beta", "", read("Get", "a")), forTag},
+			[]string{"Get returns another value of a in some cases"},
 		},
 		"two lists with remains": {
 			[]Difference{inSequence("no remains", "beta", "", read("List", "[e]")), inSequence("no remains", "beta", "", read("Search", "[e]"))},

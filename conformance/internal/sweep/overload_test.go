@@ -83,3 +83,36 @@ func TestAFullQueueOfSearchesIsAChangeOnlyIfItLasts(t *testing.T) {
 	_, differences := sendCases(t, "2.5", old, withFullQueue("list-configs", 1000), c)
 	g.Expect(differences).To(ContainElement(HaveField("Detail", "the status was 200, and is 503")))
 }
+
+// A full queue refuses at once. Nacos gives the same text after 8 s if the search itself has failed.
+func TestASearchThatHasFailedIsNotSentAgain(t *testing.T) {
+	c := gateOf("2.5").casesOf("config.sweep.list-configs.v1")[0]
+	searches := func(serve server) int32 {
+		var count atomic.Int32
+		sendCases(t, "2.5", nil, func(r operations.Request, next send.Transport) send.Response {
+			if r.Route != c.Route {
+				return next(r)
+			}
+			count.Add(1)
+			return serve(r, next)
+		}, c)
+		return count.Load()
+	}
+
+	refusing := withFullQueue(c.Route.Name, 1000)
+	ofFullQueue := searches(refusing)
+	ofFailure := searches(func(r operations.Request, next send.Transport) send.Response {
+		time.Sleep(8 * time.Second)
+		return refusing(r, next)
+	})
+	NewWithT(t).Expect(ofFailure).To(BeNumerically("<", ofFullQueue/2))
+}
+
+func TestTriesThatAllAreDiscardedShowNoEqualAnswers(t *testing.T) {
+	c := gateOf("2.5").properties()["config.sweep.at-once.configuration"][0]
+	old, _ := sendCases(t, "2.5", nil, passOn, c)
+
+	kept, _ := sendCases(t, "2.5", old, withFullQueue(c.Reads[0].Route.Name, 1_000_000), c)
+	NewWithT(t).Expect(old.Cases).To(HaveKey(c.ID()))
+	NewWithT(t).Expect(kept.Cases).To(BeEmpty())
+}

@@ -150,7 +150,9 @@ func (a *Attempt) Wait(ctx context.Context, kind string) {
 		poll.Sleep(ctx, reloadTime)
 	case a.visibility == afterConfigCache:
 		a.catchUp(ctx, distinctPause)
-		a.run.awaitConfigCache(ctx)
+		if !a.run.awaitConfigCache(ctx) {
+			a.discard(unseenWrites)
+		}
 	case a.pace == LongWaits && a.visibility != atOnce:
 		a.run.waitOutVisibility(ctx)
 	case a.pace == LongWaits:

@@ -19,7 +19,11 @@ func (a *Attempt) noteError(r *operations.Route, conn *session.Conn, answer api.
 	if answer.IsMissing() && !IsClosed(conn) { // a busy Nacos closes idle connections
 		kind = baseline.NoAnswer
 	}
-	a.noteRequest(judge.FailedRequest{Route: r.String(), RouteID: r.ID(), Kind: kind, IsTimeout: baseline.MayBeTimeout(took, answer.Body)})
+	a.noteRequest(judge.FailedRequest{Route: r.String(), RouteID: r.ID(), Kind: kind, IsTimeout: mayComeFromLoad(answer, took)})
+}
+
+func mayComeFromLoad(answer api.Answer, took time.Duration) bool {
+	return baseline.MayBeTimeout(took, answer.Body) || isRefusalByFullQueue(answer, took)
 }
 
 // noteCleanupError is noteError for a request of the clean-up.
@@ -28,9 +32,9 @@ func (a *Attempt) noteCleanupError(r wire.HTTPRequest, x wire.HTTPExchange) {
 		return
 	}
 
-	a.noteRequest(judge.FailedRequest{
-		Route: r.Method + " " + r.Path, Kind: baseline.ServerError(api.HTTPAnswer(x)), IsTimeout: baseline.MayBeTimeout(x.Received.Sub(x.Sent), x.Body),
-	})
+	answer := api.HTTPAnswer(x)
+	took := x.Received.Sub(x.Sent)
+	a.noteRequest(judge.FailedRequest{Route: r.Method + " " + r.Path, Kind: baseline.ServerError(answer), IsTimeout: mayComeFromLoad(answer, took)})
 }
 
 // noteRequest keeps a request whose kind is not empty. Errors of a route in a row count once, because an attempt retries.

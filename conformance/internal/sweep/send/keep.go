@@ -223,9 +223,14 @@ func (col *Collector) keepAnd(next func(*testcase.Case, *Attempt)) func(*testcas
 			r.Request = a.request
 		}
 
+		// A discarded attempt can still show that nothing has changed, unless it has ended before its last read.
+		old, isCompared := col.run.Oracle.InBaseline(c)
+		hasAllReads := slices.ContainsFunc(old.Attempts, func(other baseline.Attempt) bool { return len(a.Whole.Reads) >= len(other.Reads) })
+		showsNoChange := isCompared && hasAllReads && (!r.Differs || r.IsWidespread)
+
 		col.mu.Lock()
 		defer col.mu.Unlock()
-		if a.Discarded == Usable || r.IsWidespread || (col.run.Oracle.IsCompared(c) && !r.Differs) {
+		if a.Discarded == Usable || showsNoChange {
 			col.results.Attempts[c] = append(col.results.Attempts[c], r)
 		}
 		next(c, a)

@@ -13,7 +13,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/operations"
-	"github.com/nacos-tck/nacos-tck/operations/baseline"
 	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -40,6 +39,15 @@ type exchange struct {
 type Response struct {
 	api.Answer
 	header map[string]string
+	// hasFullQueue is true if the server was too busy for the request.
+	hasFullQueue bool
+}
+
+// isRefusalByFullQueue reports whether Nacos has refused a request because four searches for configurations were already waiting. Most
+// requests of the AI registry make such a search. A search that has failed gets the same text, but only after 8 s.
+// Source: nacos 3.2.2 config/server/service/ConfigDetailService.java, findConfigInfoPage
+func isRefusalByFullQueue(answer api.Answer, took time.Duration) bool {
+	return took < SlowAnswer && strings.Contains(answer.Body, "server limit match")
 }
 
 // Failed returns the response to a request that has got no answer.
@@ -63,15 +71,14 @@ func (a *Attempt) sendBroken(ctx context.Context, r *operations.Route, with, bro
 
 		// The time alone decides that, so a quick answer that lacks data still counts.
 		mayLackData := r.GivesUpAfter > 0 && time.Since(began) >= r.GivesUpAfter && answer.Status == http.StatusOK
-		hasFullQueue := baseline.HasFullQueue(answer.Body)
 
 		switch {
-		case hasFullQueue && r.IsWrite(): // a part of the write may have been made, so it cannot be sent again
+		case answer.hasFullQueue && r.IsWrite(): // a part of the write may have been made, so it cannot be sent again
 			a.discard(fullQueue)
 			return answer
-		case try == mostTries, !mayLackData && !hasFullQueue:
+		case try == mostTries, !mayLackData && !answer.hasFullQueue:
 			return answer
-		case hasFullQueue:
+		case answer.hasFullQueue:
 			poll.Sleep(ctx, afterFullQueue)
 		}
 	}
@@ -98,6 +105,7 @@ func (a *Attempt) Prepare(ctx context.Context, r *operations.Route, with, broken
 	return func() Response {
 		began := time.Now()
 		answer := transmit(request)
+		answer.hasFullQueue = isRefusalByFullQueue(answer.Answer, time.Since(began))
 		if ctx.Err() == nil {
 			a.noteError(r, conn, answer.Answer, time.Since(began))
 		}

@@ -128,7 +128,7 @@ func (t *try) sendWithoutPause(ctx context.Context, c *testcase.Case, steps ...t
 
 	for i, s := range steps {
 		all = append(all, t.wholeAnswer(c, s, responses[i]))
-		if baseline.HasFullQueue(responses[i].Body) {
+		if responses[i].hasFullQueue {
 			t.discard(fullQueue)
 		}
 	}

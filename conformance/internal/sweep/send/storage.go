@@ -38,22 +38,24 @@ func (r *Run) AwaitStorage(ctx context.Context) (areShown func() bool) {
 	return areShown
 }
 
-// awaitConfigCache publishes a configuration, and waits until the server serves it.
+// awaitConfigCache publishes a configuration, and waits until the server serves it. It returns false if the server is too slow.
 //
 // The AI registry keeps its content in configurations, and reads them from the cache, also to change them. A server that has just
 // started fills that cache seconds late, and a write then undoes the write before it for good.
-func (r *Run) awaitConfigCache(ctx context.Context) {
+func (r *Run) awaitConfigCache(ctx context.Context) (isCurrent bool) {
 	a := r.NewAttempt(BriefWaits)
 	a.Cleanup = testcase.NoUndo
 	a.Variables["space"] = a.Variables["id"] // no list of a case shows it
 	a.Variables["content"] = newID()
 
 	published := a.Send(ctx, r.Line.Steps["publish"], nil)
-	if !published.Acknowledged() { // the cases of that route report it
-		return
+	if !published.Acknowledged() {
+		return !published.IsMissing() // the cases of that route report a refusal
 	}
 
 	poll.Until(ctx, client.RequestTimeout, briefPause, func() bool {
-		return strings.Contains(a.Send(ctx, r.Line.Steps["get-config"], nil).Body, a.Variables["content"])
+		isCurrent = strings.Contains(a.Send(ctx, r.Line.Steps["get-config"], nil).Body, a.Variables["content"])
+		return isCurrent
 	})
+	return isCurrent
 }
