@@ -247,11 +247,12 @@ func (e *evaluation) compareWith(p period, expected entry) {
 		}
 	}
 
-	// If all other nodes differ from the writer, the writer may be the node that is wrong.
+	// If all other nodes differ from the writer, the writer may be the node that is wrong. But it is right to lack what it has deleted.
 	isWriterAlone := len(wrongNodes) == e.nodes-1 && !wrongNodes[expected.Node]
+	showsDeletion := !p.write.KeepsItem && expected.Digest == refused
 	for _, f := range found {
 		f.WrongNodes = nodesWithDigest[f.digest]
-		if isWriterAlone {
+		if isWriterAlone && !showsDeletion {
 			f.Suspects = append(f.Suspects, expected.Node)
 		}
 

@@ -119,7 +119,7 @@ func (r *read) examine(answer response) (facts compare.Facts, digest, body strin
 
 	// Nacos 1.x gives an empty list of instances further properties at the nodes that still know its service.
 	if hosts, isList := answer.Hosts(); route.OfInstances && isList && len(hosts) == 0 {
-		facts = compare.Facts{"hosts": ""}
+		facts = emptyList()
 	}
 
 	encoded, _ := json.Marshal(facts) // they are texts, and get sorted

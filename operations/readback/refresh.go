@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/operations/compare"
 )
@@ -18,6 +19,9 @@ import (
 
 // updatesOfInstances are the operations whose values Nacos keeps apart from the registration.
 var updatesOfInstances = []string{"update", "update-partly", "update-metadata", "delete-metadata"}
+
+// updatedProperties are those values. A refresh says nothing about other differences: it adds an instance, and so changes counts itself.
+var updatedProperties = []string{"weight", "enabled", "metadata"}
 
 func (r *Run) refreshServices(ctx context.Context) {
 	var refreshing sync.WaitGroup
@@ -92,10 +96,14 @@ func (it *itemRecording) setAsideRefresh() {
 
 // outlastsRefresh reports whether all suspects of a finding were seen to keep their values when the service was refreshed.
 func (p period) outlastsRefresh(f Finding) bool {
+	updated := lists.Filter(f.Differences, func(d compare.Difference) bool {
+		return d.Kind != compare.OtherEntries && slices.Contains(updatedProperties, compare.PropertyOf(d.Path))
+	})
+
 	keeps := func(node int, valueOf func(compare.Difference) string) bool {
 		for _, r := range slices.Backward(p.item.refreshed[p.key]) {
 			if r.Node == node {
-				return slices.ContainsFunc(f.Differences, func(d compare.Difference) bool { return r.Facts[d.Path] != valueOf(d) })
+				return slices.ContainsFunc(updated, func(d compare.Difference) bool { return r.Facts[d.Path] != valueOf(d) })
 			}
 		}
 		return false

@@ -2,6 +2,7 @@ package readback
 
 import (
 	"encoding/json"
+	"maps"
 	"net/url"
 	"slices"
 	"strings"
@@ -36,6 +37,9 @@ func lacksItem(one, other entry) bool {
 	if one.Digest == refused || other.Digest == refused {
 		return other.Digest != refused
 	}
+	if isEmptyList(one) || isEmptyList(other) {
+		return !isEmptyList(other)
+	}
 
 	missing := 0
 	for path := range other.Facts {
@@ -45,6 +49,11 @@ func lacksItem(one, other entry) bool {
 	}
 	return 2*missing > len(other.Facts)
 }
+
+// emptyList has the facts of any list without instances. They share no path with a full list of most routes.
+func emptyList() compare.Facts { return compare.Facts{"hosts": ""} }
+
+func isEmptyList(answer entry) bool { return maps.Equal(answer.Facts, emptyList()) }
 
 // waysOf leaves out the properties that follow from a missing or an extra entry, such as the number of entries. Those are the
 // properties of the objects around that entry. The properties of other entries count.

@@ -1,6 +1,7 @@
 package readback
 
 import (
+	"cmp"
 	"testing"
 	"time"
 
@@ -18,6 +19,7 @@ func TestHowAnAnswerIsWrong(t *testing.T) {
 	shortList := func(weight string) compare.Facts {
 		return compare.Facts{"count": "1", "hosts": "", "hosts[a]": "1", "hosts[a].weight": weight}
 	}
+	overGRPC := compare.Facts{"resultCode": "200", "info.hosts": "", "info.hosts[a]": "1", "info.hosts[a].weight": "1", "info.hosts[a].port": "1"}
 	answer := func(facts compare.Facts) entry {
 		if facts == nil {
 			return entry{operation: operation{Digest: refused}}
@@ -41,6 +43,8 @@ func TestHowAnAnswerIsWrong(t *testing.T) {
 		"such content as plain text":    {"get-config.v1", compare.Facts{"data": `"old"`}, compare.Facts{"data": `"password"`}, []string{"data", "foreign"}},
 		"a missing entry and its count": {"list-instances", list, shortList("1"), []string{"missing"}},
 		"an extra entry and its count":  {"list-instances", shortList("1"), list, []string{"extra"}},
+		"an empty list":                 {"list-instances", overGRPC, emptyList(), []string{"missing"}},
+		"a list that should be empty":   {"list-instances", emptyList(), overGRPC, []string{"extra"}},
 		"also another wrong entry":      {"list-instances", list, shortList("2"), []string{"missing", "weight"}},
 	} {
 		p := period{item: &itemRecording{writes: []entry{published}}, key: c.read}
@@ -54,15 +58,20 @@ func TestOnlyAWrongValueThatOutlastsARefreshIsForGood(t *testing.T) {
 	for name, c := range map[string]struct {
 		// before and after have the weights of the nodes at the end, and after the refresh. Node 0 has got the update.
 		before, after []string
-		isRefused     bool
-		isForGood     bool
+		// property replaces the weight.
+		property  string
+		isRefused bool
+		isForGood bool
 	}{
 		"a cache at one node":  {before: []string{updated, updated, registered}, after: []string{updated, updated, updated}},
 		"a cache at all nodes": {before: []string{registered, registered, registered}, after: []string{updated, updated, updated}},
 		"a loss at one node":   {before: []string{updated, updated, registered}, after: []string{updated, updated, registered}, isForGood: true},
 		"a loss at all nodes":  {before: []string{registered, registered, registered}, after: []string{registered, registered, registered}, isForGood: true},
+		"a count":              {before: []string{updated, updated, "6"}, after: []string{"8", "8", "8"}, property: "ipCount"},
 		"no refresh":           {before: []string{updated, updated, registered}, after: []string{updated, updated, registered}, isRefused: true},
 	} {
+		property := cmp.Or(c.property, "weight")
+
 		var log eventLog
 		record := func(kind reports.Kind, event string, second int, data any) {
 			at := log.start.Add(time.Duration(second) * time.Second)
@@ -70,7 +79,7 @@ func TestOnlyAWrongValueThatOutlastsARefreshIsForGood(t *testing.T) {
 		}
 		read := func(second int, weights []string, further string) {
 			for node, weight := range weights {
-				facts := compare.Facts{"weight": weight, "further": further}
+				facts := compare.Facts{property: weight, "further": further}
 				record(reports.KindSample, eventRead, second, operation{Node: node, Step: "read.v1", Digest: weight + further, Facts: facts})
 			}
 		}
@@ -89,6 +98,15 @@ func TestOnlyAWrongValueThatOutlastsARefreshIsForGood(t *testing.T) {
 		recording, err := Decode(log.events)
 		g.Expect(err).To(Succeed())
 		g.Expect(recording.Evaluate(withRestart(0, 1, 2)).Findings).To(HaveEach(And(
-			HaveField("Wrong", ConsistOf("weight")), HaveField("IsForGood", c.isForGood))), name)
+			HaveField("Wrong", ConsistOf(property)), HaveField("IsForGood", c.isForGood))), name)
 	}
+}
+
+func TestAWriterIsNoSuspectForLackingWhatItHasDeleted(t *testing.T) {
+	const back = "20=refused 21=refused 90=old 91=old"
+	answers := [3]string{"20=refused 21=refused 90=refused", back, back}
+
+	g := NewWithT(t)
+	g.Expect(written{isDeletion: true, answers: answers}.evaluate(t, withRestart(0, 1, 2)).Findings).To(HaveEach(HaveField("Suspects", HaveLen(1))))
+	g.Expect(written{mayStay: true, answers: answers}.evaluate(t, withRestart(0, 1, 2)).Findings).To(HaveEach(HaveField("Suspects", HaveLen(2))))
 }
