@@ -50,7 +50,7 @@ func describes(known reports.KnownSymptom, s reports.Symptom) bool {
 	switch {
 	case known.Code != "" && known.Code != s.Code && !hasCause(s, known.Code):
 		return false
-	case !slices.Contains([]string{"", s.Case, s.Race, s.NarrowestCase()}, known.Case):
+	case !slices.Contains([]string{"", s.Case, s.Race, s.NarrowestCase(), caseWithoutCause(s)}, known.Case):
 		return false
 	case !s.IsWithin(known.Where):
 		return false
@@ -60,6 +60,16 @@ func describes(known reports.KnownSymptom, s reports.Symptom) bool {
 		return true
 	}
 	return s.Count <= known.Limit && s.Count != s.Total
+}
+
+// caseWithoutCause returns the case that a symptom of the read-back had before the catalogue knew its cause, or "". That case names the
+// last write. A new known defect would otherwise invalidate the entries of users for the same symptom.
+func caseWithoutCause(s reports.Symptom) string {
+	writes := lists.Distinct(s.Violations(), func(v reports.Violation) string { return string(v.Signature.LastWrite) })
+	if s.Cause == "" || len(writes) != 1 {
+		return ""
+	}
+	return s.NarrowestCase() + " after " + writes[0]
 }
 
 // namesLossOfClient reports whether a rule describes a loss by its check alone. A requirement for client libraries has one subject,

@@ -150,3 +150,23 @@ func TestWhichSevereFailuresAnEntryWithoutSymptomsCovers(t *testing.T) {
 		NewWithT(t).Expect(IsKnown(c, []reports.Expectation{entry})).To(Equal(row.isCovered), "%+v", row)
 	}
 }
+
+func TestAnEntryOutlastsANewKnownDefectForItsSymptom(t *testing.T) {
+	entries := Expecting("a", []reports.Symptom{{Code: "not-shown", Case: "durable data", Property: "get-switches after set-switch"}})
+
+	for write, isExcused := range map[reports.Words]bool{"set-switch": true, "other": false} {
+		s := reports.Symptom{Code: "not-shown", Cause: "switch-not-applied", Case: "durable data", Property: "get-switches"}
+		s.Details = &reports.SymptomDetails{Violations: []reports.Violation{{Signature: reports.Signature{LastWrite: write}}}}
+
+		NewWithT(t).Expect(len(Unexcused(failureWith(s), entries)) == 0).To(Equal(isExcused), "after %s", write)
+	}
+}
+
+func TestNoRepetitionClearsAValueThatNobodyHasWritten(t *testing.T) {
+	for wrong, isRepeatable := range map[reports.Words]bool{"content": true, "content,foreign": false} {
+		s := reports.Symptom{Code: "differs"}
+		s.Details = &reports.SymptomDetails{Violations: []reports.Violation{{Signature: reports.Signature{Wrong: wrong}}}}
+
+		NewWithT(t).Expect(IsRepeatable("chaos.read-back.kill", []reports.Symptom{s})).To(Equal(isRepeatable), string(wrong))
+	}
+}

@@ -59,6 +59,10 @@ var severeSymptoms = []struct {
 // SeverityOf returns the severity of the worst of some symptoms of a check.
 func SeverityOf(check string, symptoms ...reports.Symptom) (worst Severity) {
 	for _, s := range symptoms {
+		if slices.ContainsFunc(s.Violations(), hasForeignValue) {
+			worst = max(worst, Loss)
+		}
+
 		for _, row := range severeSymptoms {
 			hasCode := hasOrAny(row.codes, s.Code) || hasOrAny(row.codes, s.NarrowestCode())
 			if strings.HasPrefix(check, row.prefix) && hasCode && hasOrAny(row.kinds, reports.DeviationKind(s.Case)) {
@@ -68,6 +72,9 @@ func SeverityOf(check string, symptoms ...reports.Symptom) (worst Severity) {
 	}
 	return worst
 }
+
+// hasForeignValue is for the read-back, whose reason codes do not say how an answer is wrong.
+func hasForeignValue(v reports.Violation) bool { return v.Signature.Wrong.Has(reports.WrongForeign) }
 
 func hasOrAny[T comparable](values []T, value T) bool {
 	return len(values) == 0 || slices.Contains(values, value)
