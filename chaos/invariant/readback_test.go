@@ -194,7 +194,7 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 	for code, c := range map[string]struct{ given, still, not edits }{
 		"switches-not-loaded": {
 			given: edits{ownSnapshot, byRead("get-switches"), differingIn("pushPythonVersion")},
-			still: edits{missedSnapshot, wrongFrom(10), writtenAt(50)},
+			still: edits{missedSnapshot, wrongFrom(10), writtenAt(50), notShownAt(9, "set-switch")},
 			not:   edits{noSnapshot, byRead("get-service"), wrongFrom(9), writtenAt(51), inFinding(func(f *readback.Finding) { f.Suspects = []int{1} })},
 		},
 		"switch-not-applied": {
@@ -276,7 +276,7 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		},
 		"quota-not-copied": {
 			given: edits{byRead("get-capacity"), writtenBy(2), withCode(readback.NotKept)},
-			still: edits{byRead("get-group-capacity"), missedSnapshot, func(e *examination, f *readback.Finding) {
+			still: edits{byRead("get-group-capacity"), missedSnapshot, notShownAt(9, "set-capacity"), func(e *examination, f *readback.Finding) {
 				inHistory(faultOn(1))(e, f)
 				withCode(readback.Disagree)(e, f)
 				f.Suspects = []int{2, 0}
@@ -322,6 +322,7 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		},
 		"removal-not-loaded": {
 			given: edits{missedSnapshot, afterWrites("deregister"), persistent, extra},
+			still: edits{differingIn("serviceList[a].clusterCount", "serviceList[a].ipCount", "serviceList[a].triggerFlag")},
 			not:   edits{ownSnapshot, afterWrites("register"), anyItem, withCode(readback.NotKept)},
 		},
 		"kept-after-snapshot": {
@@ -353,6 +354,7 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		},
 		"hidden-after-erase": {
 			given: edits{inHistory(fault(cluster.Erase)), ofItem(readback.Item{Area: operations.NamingArea})},
+			still: edits{notShownAt(25, "update-service")},
 			not: edits{
 				inHistory(), inHistory(fault(cluster.Erase), faultOn(1)), anyItem, ofItem(readback.Item{Area: operations.NamingArea, IsEphemeral: true}),
 			},
@@ -367,7 +369,7 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		},
 		"hidden-after-start": {
 			given: edits{inHistory(faultOn(0, 1, 2)), config, byRead("get-config"), withCode(readback.NotKept)},
-			still: edits{besideHiddenConfiguration, writtenAt(20)},
+			still: edits{besideHiddenConfiguration, writtenAt(20), ofItem(readback.Item{Area: operations.NamespaceArea})},
 			not: edits{
 				inHistory(), inHistory(faultOn(1, 2)), writtenAt(21), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)), byRead("search-configs"),
 				differingIn("content"), atNodeCount(2),

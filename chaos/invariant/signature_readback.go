@@ -76,7 +76,7 @@ func (e examination) wrongNodeOf(f readback.Finding, node, wrongNodes int, ways 
 
 		return wordsThatHold(map[string]bool{
 			"created-around-downtime": f.Write != "" && isAroundDowntime(fault, f.CreatedAt-e.Offset),
-			"serves-missed-writes":    f.Item.Area == operations.ConfigArea && slices.ContainsFunc(e.Anomalies, showsSameDefect),
+			"serves-missed-writes":    areaOf(f) == operations.ConfigArea && slices.ContainsFunc(e.Anomalies, showsSameDefect),
 			"written-at-load":         e.isWrittenAtLoad(fault, f),
 		})
 	}
@@ -110,10 +110,20 @@ func dataOfFinding(f readback.Finding) []string {
 		return []string{string(history.PersistentInstances)}
 	case f.Item.IsEphemeral && f.Item.Area == operations.NamingArea:
 		return []string{ephemeralData}
-	case dataOfAreas[f.Item.Area] != "":
-		return []string{dataOfAreas[f.Item.Area]}
+	case dataOfAreas[areaOf(f)] != "":
+		return []string{dataOfAreas[areaOf(f)]}
 	}
 	return []string{"server-state"}
+}
+
+// areaOf prefers the area of the read, because an item can have data of several areas, such as a namespace with a configuration.
+func areaOf(f readback.Finding) string {
+	for _, op := range operations.Load().Operations {
+		if op.Name == readback.OperationOf(f.Read) && dataOfAreas[op.Area.Name] != "" {
+			return op.Area.Name
+		}
+	}
+	return f.Item.Area
 }
 
 func (e examination) givenOfFinding(f readback.Finding) []string {

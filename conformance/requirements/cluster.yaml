@@ -111,7 +111,7 @@ requirements:
                 where:
                   data: [switches]
                   fault: [start-from-snapshot, catch-up-by-snapshot]
-                  wrong: [values]
+                  wrong: [values, not-shown]
                   nodes: all
                   lasts: to-the-end
         workaround: Set the switches again after the start of a node.
@@ -197,7 +197,7 @@ requirements:
                   fault: [catch-up-by-snapshot]
                   written: [just-before, during]
                   given: [never-right]
-                  wrong: [extra, clusterCount, ipCount, healthyInstanceCount]
+                  wrong: [extra, clusterCount, ipCount, healthyInstanceCount, triggerFlag]
                   lasts: to-the-end
         workaround: Restart that node.
         sources: [alibaba/nacos#10468]
@@ -421,7 +421,7 @@ requirements:
                 where:
                   data: [quotas]
                   fault: [restart, catch-up-by-snapshot]
-                  wrong: [missing, extra, values]
+                  wrong: [missing, extra, values, not-shown]
                   nodes: all
                   lasts: to-the-end
         workaround: Send the quota to each node, or use an external database.
@@ -802,7 +802,7 @@ requirements:
                 where:
                   data: [persistent-instances, services, switches]
                   fault: [erase]
-                  wrong: [missing, values]
+                  wrong: [missing, values, not-shown]
                   lasts: for-good
         sources: [measured on 1.4.8; not seen on 2.5.1 and 3.2.2]
     sources:
