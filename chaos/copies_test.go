@@ -30,7 +30,7 @@ func TestAFindingComesWithAScenarioThatRepeatsIt(t *testing.T) {
 	})
 
 	g.Expect(run.Exit).To(Equal(reports.ExitFailed))
-	g.Expect(run.Findings[0].Title).To(Equal("After a restart from a Raft snapshot, a node lacks persistent instances"), console(run))
+	g.Expect(run.Findings).To(HaveExactElements(HaveField("Title", "After a restart from a Raft snapshot, a node lacks persistent instances")), console(run))
 	g.Expect(run.Findings[0].Checks).To(ContainElements("chaos.persistent-instances.restart", "chaos.read-back.restart"))
 	g.Expect(run.Copies[0].New).To(Equal(reports.Frequency{Shown: 24, Of: 24}), console(run))
 

@@ -57,7 +57,7 @@ func chaosProblems(checks []CheckResult) (problems []Problem, others []CheckResu
 			cmp.Compare(b.Symptom.Count, a.Symptom.Count))
 	})
 
-	groups := lists.GroupBy(sightings, causeAmong(sightings))
+	groups := joinConsequences(lists.GroupBy(sightings, causeAmong(sightings)))
 	for _, group := range groups {
 		problems = append(problems, Problem{Title: titleOf(group), Checks: checksOf(group, checks, sightings), Sightings: group})
 	}
@@ -74,11 +74,15 @@ func causeAmong(sightings []Sighting) func(Sighting) string {
 			return s.Kind()
 		}
 
-		worst := slices.IndexFunc(sightings, func(other Sighting) bool {
-			isOfItem := other.Check == s.Check && slices.Contains(other.Violation.Items, s.Violation.Items[0])
-			return isOfItem && other.Violation.Signature.Data == s.Violation.Signature.Data
-		})
-		return sightings[worst].Kind()
+		// A violation can have several items, and the worse read of one must not hide what is wrong with the others.
+		mildest := 0
+		for _, item := range s.Violation.Items {
+			mildest = max(mildest, slices.IndexFunc(sightings, func(other Sighting) bool {
+				isOfItem := other.Check == s.Check && slices.Contains(other.Violation.Items, item)
+				return isOfItem && other.Violation.Signature.Data == s.Violation.Signature.Data
+			}))
+		}
+		return sightings[mildest].Kind()
 	}
 
 	needsNoFault := map[string]bool{}
@@ -95,6 +99,56 @@ func causeAmong(sightings []Sighting) func(Sighting) string {
 		}
 		return kind
 	}
+}
+
+// consequences has the other data that a node gets wrong if it lacks some kind of data. Instances carry what operators have set and
+// the results of health checks. What operators have set shows as settings of services and instances. A namespace counts its configurations.
+var consequences = map[string][]Signature{
+	"persistent-instances": {{Data: "metadata", Wrong: "missing,stale"}, {Data: "health", Wrong: "extra,unhealthy"}},
+	"metadata":             {{Data: "services", Wrong: "missing,values"}, {Data: "persistent-instances,ephemeral-instances", Wrong: AnyValues}},
+	"configurations":       {{Data: "namespaces", Wrong: AnyValues}},
+}
+
+// joinConsequences appends each group to the group of the missing data that explains it. A consequence explains nothing in its turn.
+func joinConsequences(groups [][]Sighting) (joined [][]Sighting) {
+	isConsequence := func(group []Sighting) bool {
+		return slices.ContainsFunc(groups, func(cause []Sighting) bool { return explains(cause, group) })
+	}
+	causeOf := func(group []Sighting) int {
+		return slices.IndexFunc(groups, func(cause []Sighting) bool { return explains(cause, group) && !isConsequence(cause) })
+	}
+
+	for i, cause := range groups {
+		if causeOf(cause) < 0 {
+			own := lists.Filter(groups, func(group []Sighting) bool { return causeOf(group) == i })
+			joined = append(joined, slices.Concat(cause, slices.Concat(own...)))
+		}
+	}
+	return joined
+}
+
+// explains reports whether a group of sightings follows from another group, whose data is missing. Missing data also looks outdated or
+// unhealthy at times, and its requests can fail. A group that also shows without that loss has a cause of its own.
+func explains(cause, group []Sighting) bool {
+	lost := cause[0].Violation.Signature
+	if !lost.Wrong.Has(WrongMissing) || cause[0].Symptom.Cause != "" || group[0].followsFailedSnapshot() {
+		return false
+	}
+
+	data := cmp.Or(lost.Data.List()...)
+	milder := Signature{Data: Words(data), Wrong: WordsOf(WrongStale, WrongHealth, WrongFailure)}
+	canFollow := slices.ContainsFunc(slices.Concat(consequences[data], []Signature{milder}), func(rule Signature) bool {
+		rule.Nodes = AllNodes
+		rule.Lasts = ForGood
+		return rule.Covers(group[0].Violation.Signature)
+	})
+
+	showsAlone := slices.ContainsFunc(group, func(s Sighting) bool {
+		return !slices.ContainsFunc(cause, func(other Sighting) bool { return other.Scenario == s.Scenario })
+	})
+	needsSameFaults := slices.ContainsFunc(cause, Sighting.NeedsNoFault) == slices.ContainsFunc(group, Sighting.NeedsNoFault)
+
+	return canFollow && !showsAlone && needsSameFaults
 }
 
 func (s Sighting) followsFailedSnapshot() bool {

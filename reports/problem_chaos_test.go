@@ -25,7 +25,12 @@ func afterFailedSnapshot(s reports.Symptom) reports.Symptom {
 
 func TestAFindingOfAChaosRunIsOneCause(t *testing.T) {
 	type symptoms = []reports.Symptom
-	const persistent = "persistent-instances"
+	const (
+		persistent     = "persistent-instances"
+		lacksInstances = "After a restart from a Raft snapshot, a node lacks persistent instances"
+		lacksUpdates   = "After a restart from a Raft snapshot, a node lacks what operators have set"
+		hasOtherWeight = "After a restart from a Raft snapshot, a node has persistent instances with other values: weight"
+	)
 
 	for name, c := range map[string]struct {
 		scenarios []symptoms
@@ -33,14 +38,44 @@ func TestAFindingOfAChaosRunIsOneCause(t *testing.T) {
 	}{
 		"several reads of one item": {
 			[]symptoms{{violating(persistent, "ipCount", afterSnapshot, 1), violating(persistent, "missing", afterSnapshot, 1, 2)}},
-			[]string{"After a restart from a Raft snapshot, a node lacks persistent instances"},
+			[]string{lacksInstances},
 		},
 		"two items that are wrong in other ways": {
 			[]symptoms{{violating(persistent, "weight", afterSnapshot, 3), violating(persistent, "missing", afterSnapshot, 1, 2)}},
-			[]string{
-				"After a restart from a Raft snapshot, a node lacks persistent instances",
-				"After a restart from a Raft snapshot, a node has persistent instances with other values: weight",
+			[]string{lacksInstances, hasOtherWeight},
+		},
+		"a read that is the worst of one of its items": {
+			[]symptoms{{violating(persistent, "weight", afterSnapshot, 1, 3), violating(persistent, "missing", afterSnapshot, 1)}},
+			[]string{lacksInstances, hasOtherWeight},
+		},
+		"lost instances with all that they carry": {
+			[]symptoms{{
+				violating("metadata", "missing", afterSnapshot), violating(persistent+",health", "extra", afterSnapshot),
+				violating(persistent, "failure", afterSnapshot), violating(persistent, "missing", afterSnapshot),
+			}},
+			[]string{lacksInstances},
+		},
+		"lost updates in several invariants": {
+			[]symptoms{{violating(persistent, "weight", afterSnapshot, 1), violating("metadata", "missing", afterSnapshot)}},
+			[]string{lacksUpdates},
+		},
+		"lost updates also where no instance is lost": {
+			[]symptoms{
+				{violating("metadata", "missing", afterSnapshot), violating(persistent, "missing", afterSnapshot)},
+				{violating("metadata", "missing", afterSnapshot)},
 			},
+			[]string{lacksInstances, lacksUpdates},
+		},
+		"lost instances beside a lost weight": {
+			[]symptoms{{
+				violating("metadata", "missing", afterSnapshot), violating(persistent, "missing", afterSnapshot, 1),
+				violating(persistent, "weight", afterSnapshot, 2),
+			}},
+			[]string{lacksInstances, hasOtherWeight},
+		},
+		"a loss without a fault beside a loss that needs one": {
+			[]symptoms{{violating("metadata", "missing", afterSnapshot), violating(persistent, "missing", "")}},
+			[]string{"Even without a fault, a node lacks persistent instances", lacksUpdates},
 		},
 		"several scenarios": {
 			[]symptoms{{violating(persistent, "missing", afterSnapshot)}, {violating(persistent, "missing", "any,restart")}},
