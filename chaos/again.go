@@ -69,7 +69,7 @@ func (c control) runAgain(ctx context.Context) error {
 // hasSeveralLosses reports whether several scenarios have shown the same severe finding. They count as its repetitions.
 func (c control) hasSeveralLosses() bool {
 	return slices.ContainsFunc(decision.Assemble(c.log).Problems(), func(finding reports.Problem) bool {
-		severe := lists.Filter(finding.Sightings, func(s reports.Sighting) bool { return !decision.IsRepeatable(s.Check, []reports.Symptom{s.Symptom}) })
+		severe := lists.Filter(finding.Sightings, isSevere)
 		return len(lists.Distinct(severe, func(s reports.Sighting) string { return s.Scenario })) > 1
 	})
 }

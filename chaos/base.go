@@ -275,10 +275,10 @@ func excusesOfBase(onNew, onOld reports.CheckResult, known []reports.Expectation
 	}
 
 	// An old build that removes a dead instance late must not clear a new build that never removes it.
-	lasting := lastingOnlyOnNew(decision.Unexcused(onNew, known), onOld.Observed())
+	worse := worseOnNew(decision.Unexcused(onNew, known), onOld.Observed())
 	return slices.DeleteFunc(all, func(excuse reports.Expectation) bool {
 		left := decision.Unexcused(onNew, []reports.Expectation{excuse})
-		return slices.ContainsFunc(lasting, func(s reports.Symptom) bool { return !slices.Contains(left, s) })
+		return slices.ContainsFunc(worse, func(s reports.Symptom) bool { return !slices.Contains(left, s) })
 	})
 }
 
@@ -288,12 +288,26 @@ func isOfKind(s reports.Symptom) func(reports.Symptom) bool {
 	}
 }
 
-// lastingOnlyOnNew returns the symptoms that have lasted to the end on the new build, and not on the old build.
-func lastingOnlyOnNew(onNew, onOld []reports.Symptom) []reports.Symptom {
+// worseOnNew returns the symptoms that have lasted to the end only on the new build, or whose answers are wrong in a further way there.
+func worseOnNew(onNew, onOld []reports.Symptom) []reports.Symptom {
 	return lists.Filter(onNew, func(s reports.Symptom) bool {
-		lastsToo := func(old reports.Symptom) bool { return old.IsLasting && isOfKind(s)(old) && old.Property == s.Property }
-		return s.IsLasting && !slices.ContainsFunc(onOld, lastsToo)
+		same := lists.Filter(onOld, func(old reports.Symptom) bool { return isOfKind(s)(old) && old.Property == s.Property })
+		lastsToo := slices.ContainsFunc(same, func(old reports.Symptom) bool { return old.IsLasting })
+
+		oldWays := waysInReadBack(same...)
+		hasFurtherWay := slices.ContainsFunc(waysInReadBack(s), func(way string) bool { return !slices.Contains(oldWays, way) })
+		return (s.IsLasting && !lastsToo) || (len(same) > 0 && hasFurtherWay)
 	})
+}
+
+// waysInReadBack returns how the answers behind some symptoms are wrong. In the other invariants, the reason code says that.
+func waysInReadBack(symptoms ...reports.Symptom) (ways []string) {
+	for _, s := range reports.SightingsOf(reports.CheckResult{}, symptoms) {
+		if len(s.Violation.Items) > 0 {
+			ways = append(ways, s.Violation.Signature.Wrong.List()...)
+		}
+	}
+	return ways
 }
 
 // unmatched returns the symptoms of a failure that neither the known failures nor the old build excuse.

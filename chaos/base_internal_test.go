@@ -68,6 +68,10 @@ func TestWhichSymptomsOfTheOldBuildClearAFailure(t *testing.T) {
 	neverNotified := reports.Symptom{Code: stale, Case: "configurations", Cause: invariant.NotNotified, IsLasting: true}
 	unread := reports.Symptom{Code: invariant.Unread}
 	notNotified := reports.Symptom{Code: stale, Case: "configurations", Cause: invariant.NotNotified}
+	readAs := func(wrong reports.Words) reports.Symptom {
+		v := reports.Violation{Signature: reports.Signature{Wrong: wrong}, Items: []int{1}}
+		return reports.Symptom{Code: "not-kept", Property: "get-instance", Details: &reports.SymptomDetails{Violations: []reports.Violation{v}}}
+	}
 	failure := func(observed symptoms) reports.CheckResult {
 		return reports.CheckResult{ID: "chaos.configurations.kill", Requirement: "chaos.configurations", Verdict: reports.Fail, Symptoms: observed}
 	}
@@ -76,21 +80,23 @@ func TestWhichSymptomsOfTheOldBuildClearAFailure(t *testing.T) {
 		onNew, onOld symptoms
 		isCleared    bool
 	}{
-		"a few more items":              {symptoms{lost(9)}, symptoms{lost(2)}, true},
-		"many more items":               {symptoms{lost(30)}, symptoms{lost(2)}, false},
-		"a delay beside the same loss":  {symptoms{lost(2), late}, symptoms{lost(2)}, true},
-		"a delay in place of the loss":  {symptoms{late}, symptoms{lost(2)}, false},
-		"a loss beside the same delay":  {symptoms{lost(2), late}, symptoms{late}, false},
-		"never in place of late":        {symptoms{never}, symptoms{late}, false},
-		"never beside the same delay":   {symptoms{late, neverRemoved}, symptoms{late}, false},
-		"late in place of never":        {symptoms{late}, symptoms{never}, true},
-		"never in both builds":          {symptoms{never}, symptoms{never}, true},
-		"late and never in both builds": {symptoms{late, neverNotified}, symptoms{late, neverNotified}, true},
-		"never beside the same loss":    {symptoms{lost(2), neverRemoved}, symptoms{lost(2)}, false},
-		"unread in both builds":         {symptoms{late, unread}, symptoms{late, unread}, false},
-		"without the old cause":         {symptoms{late}, symptoms{notNotified}, false},
-		"with a new cause":              {symptoms{notNotified}, symptoms{late}, false},
-		"another case":                  {symptoms{late}, symptoms{{Code: stale}}, false},
+		"a few more items":               {symptoms{lost(9)}, symptoms{lost(2)}, true},
+		"many more items":                {symptoms{lost(30)}, symptoms{lost(2)}, false},
+		"a delay beside the same loss":   {symptoms{lost(2), late}, symptoms{lost(2)}, true},
+		"a delay in place of the loss":   {symptoms{late}, symptoms{lost(2)}, false},
+		"a loss beside the same delay":   {symptoms{lost(2), late}, symptoms{late}, false},
+		"never in place of late":         {symptoms{never}, symptoms{late}, false},
+		"never beside the same delay":    {symptoms{late, neverRemoved}, symptoms{late}, false},
+		"late in place of never":         {symptoms{late}, symptoms{never}, true},
+		"never in both builds":           {symptoms{never}, symptoms{never}, true},
+		"late and never in both builds":  {symptoms{late, neverNotified}, symptoms{late, neverNotified}, true},
+		"never beside the same loss":     {symptoms{lost(2), neverRemoved}, symptoms{lost(2)}, false},
+		"unread in both builds":          {symptoms{late, unread}, symptoms{late, unread}, false},
+		"without the old cause":          {symptoms{late}, symptoms{notNotified}, false},
+		"with a new cause":               {symptoms{notNotified}, symptoms{late}, false},
+		"a read with fewer wrong values": {symptoms{readAs("weight")}, symptoms{readAs("metadata,weight")}, true},
+		"a read without the item":        {symptoms{readAs("missing")}, symptoms{readAs("weight")}, false},
+		"another case":                   {symptoms{late}, symptoms{{Code: stale}}, false},
 	} {
 		onNew := failure(c.onNew)
 		left := decision.Unexcused(onNew, excusesOfBase(onNew, failure(c.onOld), nil))

@@ -18,7 +18,8 @@ import (
 // This file repeats a finding on its own: on a new cluster, the same faults meet many copies of its item.
 //
 // Copies can confirm a finding, and can show that the old build has it as often. They never clear a finding by not showing it,
-// because that finding may need the rest of the workload.
+// because that finding may need the rest of the workload. Nor do they clear what other writes or other faults have shown: a finding can
+// have two causes that look alike.
 
 // mostCopied is the number of findings that get copies. Each needs a cluster, and a build with more findings is broken anyway.
 const mostCopied = 5
@@ -29,6 +30,12 @@ type copied struct {
 	// original is the sighting whose item the scenario copies.
 	original reports.Sighting
 	scenario scenario.Scenario
+	// isSevere is true if the original or one of its copies on the new build is severe. Only severe copies count then.
+	isSevere bool
+}
+
+func isSevere(s reports.Sighting) bool {
+	return !decision.IsRepeatable(s.Check, []reports.Symptom{s.Symptom})
 }
 
 // bestSighting prefers a sighting that needs no fault, and then the sighting with the most items.
@@ -61,7 +68,7 @@ func copiesOf(finding reports.Problem, number int, scenarios []scenario.Scenario
 		s.Steps = whole.Steps
 		s.Workload = lists.Filter(whole.Workload, func(e workload.Extra) bool { return e == workload.RaftSnapshot })
 	}
-	return copied{finding, original, s}, true
+	return copied{finding: finding, original: original, scenario: s, isSevere: isSevere(original)}, true
 }
 
 // named returns the scenario of a name. The area of a check that concerns the whole run names none.
@@ -92,6 +99,10 @@ func (c control) runCopies(ctx context.Context) error {
 		return fmt.Errorf("the tested build: %w", err)
 	}
 
+	for i, one := range all {
+		all[i].isSevere = one.isSevere || c.hasNewLoss(one, onNew)
+	}
+
 	var onOld *reports.Run
 	if base := c.options.Base; base != nil {
 		shown := lists.Filter(all, func(one copied) bool { return one.rateIn(onNew).Shown > 0 })
@@ -101,7 +112,7 @@ func (c control) runCopies(ctx context.Context) error {
 	}
 
 	for _, one := range all {
-		c.countCopies(one, one.rateIn(onNew), one.rateIn(onOld), len(all))
+		c.countCopies(one, onNew, onOld, len(all))
 	}
 	return nil
 }
@@ -132,29 +143,48 @@ func (c control) runOnCopies(ctx context.Context, all []copied, run FurtherRun, 
 	return result, errorOfBase(result)
 }
 
-// rateIn counts the copies that show the finding in a run, which may be nil. A milder form does not count.
-func (one copied) rateIn(run *reports.Run) reports.Frequency {
+// sightingsIn returns all that the copies have shown in a run, which may be nil. Their count is 0 if they have had no verdict.
+func (one copied) sightingsIn(run *reports.Run) (_ []reports.Sighting, copies int) {
 	if run == nil {
-		return reports.Frequency{}
+		return nil, 0
 	}
 
 	check := slices.IndexFunc(run.Checks, func(c reports.CheckResult) bool { return c.ID == readBackRequirement+"."+one.scenario.Name })
 	timeline := slices.IndexFunc(run.Timelines, func(t reports.TimelineResult) bool { return t.Area == one.scenario.Name })
 	if check < 0 || timeline < 0 || !isAttempt(run.Checks[check], run) {
-		return reports.Frequency{}
+		return nil, 0
 	}
+	return reports.SightingsOf(run.Checks[check], run.Checks[check].Symptoms), run.Timelines[timeline].Copies
+}
+
+// hasNewLoss reports whether the copies have shown a severe form of their finding that is no known failure of the original check.
+// A few such copies would otherwise count as the rare return of a delay.
+func (c control) hasNewLoss(one copied, onNew *reports.Run) bool {
+	sightings, _ := one.sightingsIn(onNew)
+
+	return slices.ContainsFunc(sightings, func(s reports.Sighting) bool {
+		asOriginal := reports.CheckResult{ID: one.original.Check, Verdict: reports.Fail, Symptoms: []reports.Symptom{s.Symptom}}
+		return s.Kind() == one.original.Kind() && isSevere(s) && len(unmatched(asOriginal, c.log)) > 0
+	})
+}
+
+// rateIn counts the copies that show the finding in a run, which may be nil.
+func (one copied) rateIn(run *reports.Run) reports.Frequency {
+	sightings, copies := one.sightingsIn(run)
 
 	var items []int
-	for _, s := range reports.SightingsOf(run.Checks[check], run.Checks[check].Symptoms) {
-		if s.Kind() == one.original.Kind() && (s.Symptom.IsLasting || !one.original.Symptom.IsLasting) {
+	for _, s := range sightings {
+		if s.Kind() == one.original.Kind() && (isSevere(s) || !one.isSevere) {
 			items = append(items, s.Violation.Items...)
 		}
 	}
-	return reports.Frequency{Shown: len(lists.Unique(items)), Of: run.Timelines[timeline].Copies}
+	return reports.Frequency{Shown: len(lists.Unique(items)), Of: copies}
 }
 
 // countCopies stores the counts of a finding, and what they decide.
-func (c control) countCopies(one copied, onNew, onOld reports.Frequency, findings int) {
+func (c control) countCopies(one copied, runOfNew, runOfOld *reports.Run, findings int) {
+	onNew := one.rateIn(runOfNew)
+	onOld := one.rateIn(runOfOld)
 	c.outcome.Copies = append(c.outcome.Copies, reports.CopiedFinding{
 		Title: one.finding.Title, Scenario: one.original.Scenario, Recipe: one.original.Violation.Recipe, New: onNew, Old: onOld,
 	})
@@ -164,32 +194,53 @@ func (c control) countCopies(one copied, onNew, onOld reports.Frequency, finding
 
 	evidence := decision.Evidence{New: onNew, Control: onOld, IsHarmKnown: onOld.Shown > 0, IsLast: true, Findings: findings}
 	evidence.Control.Of = max(onOld.Of, 1)
-	if !decision.IsRepeatable(one.original.Check, []reports.Symptom{one.original.Symptom}) {
+	if one.isSevere {
 		evidence.Severity = decision.Loss
 	}
 	outcome := decision.Decide(evidence)
 
-	// The copies say nothing about other invariants, nor about other kinds of violations.
-	isCopied := func(s reports.Sighting) bool { return len(s.Violation.Items) > 0 && s.Kind() == one.original.Kind() }
-	for _, s := range lists.Filter(one.finding.Sightings, isCopied) {
+	ofOld, _ := one.sightingsIn(runOfOld)
+	isCleared := func(s reports.Sighting) bool {
+		return one.recreates(s) && slices.ContainsFunc(ofOld, func(old reports.Sighting) bool { return isAsBad(old, s) })
+	}
+
+	// The copies say nothing about other invariants.
+	for _, s := range lists.Filter(one.finding.Sightings, func(s reports.Sighting) bool { return len(s.Violation.Items) > 0 }) {
 		switch suspect := c.suspectOf(s.Check); {
-		case outcome.Fails():
+		case outcome.Fails() && s.Kind() == one.original.Kind():
 			c.confirmed[s.Check] = true
 			suspect.Decision = outcome
 			suspect.New = onNew
 			suspect.Old = cmp.Or(onOld, suspect.Old)
-		case outcome == reports.DecisionKnown:
-			c.outcome.Excuses = append(c.outcome.Excuses, excusesOfCopies(s, isCopied)...)
+		case outcome == reports.DecisionKnown && isCleared(s):
+			c.outcome.Excuses = append(c.outcome.Excuses, excusesOfCopies(s, isCleared)...)
 			suspect.New = onNew
 			suspect.Old = onOld
 		}
 	}
 }
 
+// recreates reports whether the copies have had the writes and the faults of a sighting.
+func (one copied) recreates(s reports.Sighting) bool {
+	recipe := s.Violation.Recipe
+	recipe.Read = one.original.Violation.Recipe.Read
+
+	hasSameFaults := s.NeedsNoFault() == one.original.NeedsNoFault() && (s.NeedsNoFault() || s.Scenario == one.original.Scenario)
+	return hasSameFaults && recipe == one.original.Violation.Recipe
+}
+
+// isAsBad reports whether a sighting has the data of another sighting wrong in the same ways, at as many nodes and for as long.
+func isAsBad(s, other reports.Sighting) bool {
+	found := s.Violation.Signature
+	limits := reports.Signature{Wrong: found.Wrong, Nodes: found.Nodes, Lasts: found.Lasts}
+
+	return s.Kind() == other.Kind() && limits.Covers(other.Violation.Signature) && (isSevere(s) || !isSevere(other))
+}
+
 // excusesOfCopies returns none for a symptom that also has other violations.
-func excusesOfCopies(s reports.Sighting, isCopied func(reports.Sighting) bool) []reports.Expectation {
-	all := reports.SightingsOf(reports.CheckResult{}, []reports.Symptom{s.Symptom})
-	if len(lists.Filter(all, isCopied)) < len(all) {
+func excusesOfCopies(s reports.Sighting, isCleared func(reports.Sighting) bool) []reports.Expectation {
+	all := reports.SightingsOf(reports.CheckResult{ID: s.Check, Area: s.Scenario}, []reports.Symptom{s.Symptom})
+	if len(lists.Filter(all, isCleared)) < len(all) {
 		return nil
 	}
 	return []reports.Expectation{{Check: s.Check, Verdict: reports.Fail, Symptom: decision.Known(s.Symptom)}}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/decision"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -16,7 +17,9 @@ import (
 
 // losesByChance reports whether the control has losses like all severe symptoms of a failure.
 func (c control) losesByChance(failure reports.CheckResult) bool {
-	return !slices.ContainsFunc(unmatched(failure, c.log), func(s reports.Symptom) bool {
+	failure.UnexcusedSymptoms = unmatched(failure, c.log)
+
+	return !slices.ContainsFunc(failure.UnexcusedSymptoms, func(s reports.Symptom) bool {
 		failure.Symptoms = []reports.Symptom{s}
 		isOrdinary := decision.IsRepeatable(failure.ID, failure.Symptoms)
 		return !isOrdinary && !c.isLikeKnownDefect(failure, s) && !c.isLikeKnownFailure(failure)
@@ -27,7 +30,13 @@ func (c control) losesByChance(failure reports.CheckResult) bool {
 func (c control) isLikeKnownDefect(failure reports.CheckResult, s reports.Symptom) bool {
 	const mostItems = 5
 
-	if s.Count > mostItems || (s.Count > 0 && s.Count == s.Total) {
+	// The symptoms of the read-back have no count, and one loss is spread over them.
+	var items []int
+	for _, sighting := range reports.SightingsOf(failure, failure.UnexcusedSymptoms) {
+		items = append(items, sighting.Violation.Items...)
+	}
+
+	if max(s.Count, len(lists.Unique(items))) > mostItems || (s.Count > 0 && s.Count == s.Total) {
 		return false
 	}
 

@@ -26,6 +26,10 @@ func TestWhichLossesAReleaseHasByChance(t *testing.T) {
 		"a loss for a cache": {reports.Signature{Data: "persistent-instances", Fault: "any,start-from-snapshot", Wrong: "weight", Lasts: reports.ForGood}, false},
 	} {
 		s := reports.Symptom{Code: "not-kept", Details: &reports.SymptomDetails{Violations: []reports.Violation{{Signature: row.signature}}}}
-		g.Expect(c.isLikeKnownDefect(reports.CheckResult{Requirement: readBackRequirement}, s)).To(Equal(row.isByChance), name)
+		failure := reports.CheckResult{Requirement: readBackRequirement, UnexcusedSymptoms: []reports.Symptom{s}}
+		g.Expect(c.isLikeKnownDefect(failure, s)).To(Equal(row.isByChance), name)
+
+		s.Details.Violations[0].Items = []int{1, 2, 3, 4, 5, 6}
+		g.Expect(c.isLikeKnownDefect(failure, s)).To(BeFalse(), "%s, for many items", name)
 	}
 }
