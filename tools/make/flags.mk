@@ -42,7 +42,7 @@ VIRTUAL := ./bench ./chaos ./clients/internal/selftest ./conformance/selftest ./
 	./conformance/internal/sweep ./operations/readback ./internal/test/matrix/... ./refserver/internal/replay ./upgrade/watch
 # These start no goroutines.
 SEQUENTIAL := ./bench/audit ./bench/compare ./bench/history ./bench/internal/threshold ./bench/merge ./bench/plan ./bench/report \
-	./bench/result ./bench/scenario ./chaos/history ./chaos/invariant ./chaos/scenario ./chaos/internal/timeline ./clients/adapters/results \
+	./bench/result ./bench/scenario ./chaos/history ./chaos/invariant ./chaos/scenario ./chaos/internal/... ./clients/adapters/results \
 	./cmd/nacos-tck/internal/bench/benchdiff ./conformance/internal/explore/view ./conformance/internal/match ./conformance/requirements ./docs \
 	./conformance/internal/sweep/judge ./operations/testcase ./operations/baseline ./operations/compare ./operations/routes/... \
 	./reports/changes ./decision/... ./internal/lists \
