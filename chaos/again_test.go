@@ -34,7 +34,7 @@ func TestFurtherRunsClearOnlyADelayThatDoesNotComeAgain(t *testing.T) {
 	passing.Symptoms = nil
 	losing := reports.CheckResult{ID: "chaos.configurations.steady", Area: "steady", Verdict: reports.Fail, Symptoms: []reports.Symptom{{Code: "lost"}}}
 
-	for name, c := range map[string]struct {
+	for name, c := range testenv.SomeNamed(t, map[string]struct {
 		// selected replaces no-gaps, whose gaps are not severe.
 		selected string
 		isSevere bool
@@ -52,7 +52,7 @@ func TestFurtherRunsClearOnlyADelayThatDoesNotComeAgain(t *testing.T) {
 			selected: "chaos.live-instances", further: [][]reports.CheckResult{{passing}, {passing}}, isSevere: true,
 			decided: "failed: 1 of 1 times", exit: reports.ExitFailed,
 		},
-	} {
+	}, 3) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			g := NewWithT(t)

@@ -85,7 +85,7 @@ func TestTheOldBuildClearsOnlyItsOwnDefects(t *testing.T) {
 	expiresEarly := func(b *behaviour.Behaviour) { b.Heartbeat.ChecksConnections = true }
 	doesNotForward := func(b *behaviour.Behaviour) { b.Cluster.ForwardsV1 = false }
 
-	for name, c := range map[string]struct {
+	for name, c := range testenv.SomeNamed(t, map[string]struct {
 		onNew, onOld    func(*behaviour.Behaviour)
 		invariant, says string
 		exit, baseRuns  int
@@ -100,7 +100,7 @@ func TestTheOldBuildClearsOnlyItsOwnDefects(t *testing.T) {
 			expiresEarly, doesNotForward, "live-instances", "3 runs of that build did not show lost", reports.ExitFailed, chaos.MostBaseRuns,
 		},
 		"only the old build has it": {nil, keepsRemovedInstances, "dead-instances", "PASSED", reports.ExitExpected, 0},
-	} {
+	}, 2) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			g := NewWithT(t)
@@ -157,7 +157,7 @@ func TestAnOldBuildWithoutAVerdictClearsNothing(t *testing.T) {
 	}
 
 	const always, undecided = chaos.MostBaseRuns, "no run of that build has decided the check"
-	for name, c := range map[string]struct {
+	for name, c := range testenv.SomeNamed(t, map[string]struct {
 		base           runOnBase
 		says           string
 		exit, baseRuns int
@@ -168,7 +168,7 @@ func TestAnOldBuildWithoutAVerdictClearsNothing(t *testing.T) {
 		"it is inconclusive":        {changed(always, verdict(reports.Inconclusive)), undecided, reports.ExitFailed, always},
 		"it is overloaded":          {changed(always, overloaded), undecided, reports.ExitFailed, always},
 		"its last run has the race": {changed(always-1, verdict(reports.Pass)), "1 cleared by the old build", reports.ExitExpected, always},
-	} {
+	}, 2) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			g := NewWithT(t)

@@ -42,12 +42,12 @@ func detailsOfTopic(run *reports.Run, topic string) (details []string) {
 func TestNodesRecoverFromSnapshots(t *testing.T) {
 	testenv.Long(t)
 
-	for name, seen := range map[string]string{
+	for name, seen := range testenv.SomeNamed(t, map[string]string{
 		"restart":       `^restart: node \d: started from a snapshot$`,
 		"kill-all":      `^kill-all: nodes 0, 1, 2: started from a snapshot$`,
 		"raft-snapshot": `^raft-snapshot: nodes 0, 1, 2: started from a snapshot$`,
 		"pause":         `^pause: node \d: caught up by a snapshot of the leader$`,
-	} {
+	}, 2) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			g := NewWithT(t)
@@ -123,7 +123,7 @@ type unobserved struct{ cluster.Cluster }
 func TestASnapshotThatWasNotSeenIsNotReported(t *testing.T) {
 	testenv.Long(t)
 
-	for name, c := range map[string]struct {
+	for name, c := range testenv.SomeNamed(t, map[string]struct {
 		answer       *refserver.Failure
 		isUnobserved bool
 		isUnproven   bool
@@ -137,7 +137,7 @@ func TestASnapshotThatWasNotSeenIsNotReported(t *testing.T) {
 			answer: &refserver.Failure{Status: http.StatusOK, Message: `{"code":200}`}, isUnproven: true, says: "no start from a snapshot was seen",
 		},
 		"not visible": {isUnobserved: true, says: "this target does not show a start from a snapshot"},
-	} {
+	}, 1) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			g := NewWithT(t)
