@@ -189,7 +189,10 @@ func checksOf(group []Sighting, checks []CheckResult, all []Sighting) (found []C
 }
 
 // titleOf returns a sentence such as "After a restart from a Raft snapshot, a node lacks persistent instances".
-func titleOf(group []Sighting) string {
+func titleOf(sightings []Sighting) string {
+	// The consequences of a loss can show at other nodes, to which the fault has done less.
+	group := lists.Filter(sightings, func(s Sighting) bool { return s.Kind() == sightings[0].Kind() })
+
 	first := group[0].Violation.Signature
 	all := func(holds func(Sighting) bool) bool { return len(lists.Filter(group, holds)) == len(group) }
 

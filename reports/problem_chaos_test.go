@@ -50,7 +50,7 @@ func TestAFindingOfAChaosRunIsOneCause(t *testing.T) {
 		},
 		"lost instances with all that they carry": {
 			[]symptoms{{
-				violating("metadata", "missing", afterSnapshot), violating(persistent+",health", "extra", afterSnapshot),
+				violating("metadata", "missing", afterSnapshot), violating(persistent+",health", "extra", "any"),
 				violating(persistent, "failure", afterSnapshot), violating(persistent, "missing", afterSnapshot),
 			}},
 			[]string{lacksInstances},
