@@ -9,6 +9,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
@@ -38,15 +39,34 @@ func (x *exchange) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
-// request returns the request on one line, without the address of the server. In JSON, the part that the reason mentions comes
-// first.
+// request returns the request on one line, without the address of the server. The line may be cut, so the parameters and properties
+// that the reason mentions come first. So does each null, which many servers fail on.
 func (x exchange) request(reason string) string {
 	path := x.URL
 	if _, rest, found := strings.Cut(x.URL, "://"); found && x.hasServer() {
 		path = rest[max(0, strings.Index(rest, "/")):]
 	}
-	body, _ := relevant(json.RawMessage(x.RequestBody), reason)
+	if route, query, hasQuery := strings.Cut(path, "?"); hasQuery && x.hasServer() {
+		path = route + "?" + mentionedFirst(query, reason)
+	}
+
+	body, _ := relevant(json.RawMessage(x.RequestBody), reason+" null")
+	if x.hasServer() && !json.Valid([]byte(body)) {
+		body = mentionedFirst(body, reason)
+	}
 	return strings.Join(strings.Fields(strings.Join([]string{x.Method, path, x.Type, body}, " ")), " ")
+}
+
+// mentionedFirst orders the parameters of a query or a form by whether the reason mentions their names.
+func mentionedFirst(query, reason string) string {
+	isOther := func(parameter string) bool {
+		name, _, _ := strings.Cut(parameter, "=")
+		return !plaintext.Mentions(reason, name)
+	}
+
+	parameters := strings.Split(query, "&")
+	slices.SortStableFunc(parameters, func(a, b string) int { return lists.FalseFirst(isOther(a), isOther(b)) })
+	return strings.Join(parameters, "&")
 }
 
 // hasServer reports whether the URL names a server. A request of a client under test has only its path and its query.

@@ -22,3 +22,17 @@ func TestRequestsOfClientsReadAsMethodPathQuery(t *testing.T) {
 		}
 	}
 }
+
+func TestARequestBeginsWithThePartThatMatters(t *testing.T) {
+	const reason = "expected the weight 7"
+
+	for want, x := range map[string]exchange{
+		"PUT /instance?weight=7&port=1":                {Method: "PUT", URL: "http://a/instance?port=1&weight=7"},
+		"PUT /instance weight=7&port=1":                {Method: "PUT", URL: "http://a/instance", RequestBody: "port=1&weight=7"},
+		`T {"instance":{"metadata":null,"a":1},"b":1}`: {Type: "T", RequestBody: `{"b":1,"instance":{"a":1,"metadata":null}}`},
+	} {
+		if found := x.request(reason); found != want {
+			t.Errorf("expected %s, found %s", want, found)
+		}
+	}
+}
