@@ -21,6 +21,8 @@ type Deviation struct {
 	Subject string `json:"subject,omitempty"`
 	// Text says what happened, without names and times.
 	Text string `json:"text"`
+	// Found is the wrong property with its value, if the check has failed for one. Checks with one cause can differ in it.
+	Found string `json:"found,omitempty"`
 	// Blocks is true if the step only prepares or observes what the check is about.
 	Blocks bool `json:"blocks,omitempty"`
 	// AfterWrite is the route of the last write to the examined data, as in AnswerChange.Request. Only a symptom has it.

@@ -44,6 +44,8 @@ func (c CheckResult) leastSharing() int {
 		return 1
 	case k == WrongError: // says little about any of the requirements
 		return 2
+	case k == MissingMessage: // the deviation names the change that the message was for
+		return 2
 	case c.Code == CaseDiffers: // the deviation names the route and the property
 		return 2
 	}
@@ -107,7 +109,7 @@ func (r *Run) Problems() []Problem {
 		slices.SortStableFunc(p.Checks, func(a, b CheckResult) int {
 			return cmp.Or(lists.FalseFirst(a.Blocked, b.Blocked), cmp.Compare(importance(a), importance(b)), lists.FalseFirst(!a.isOfClient(), !b.isOfClient()))
 		})
-		problems[i].Title = p.title()
+		problems[i].Title = p.title() + p.failingValue()
 	}
 
 	problems = append(ofSignatures, problems...)
@@ -120,6 +122,15 @@ func (r *Run) Problems() []Problem {
 			cmp.Compare(importance(a.Checks[0]), importance(b.Checks[0])))
 	})
 	return problems
+}
+
+// failingValue returns the end of the title, or "". It is of the first check, as the evidence is.
+func (p Problem) failingValue() string {
+	first := p.Checks[0]
+	if !first.deviates() || first.Deviation.Found == "" || first.RefusedForm != nil {
+		return ""
+	}
+	return ": found `" + first.Deviation.Found + "`"
 }
 
 // importance returns a function that ranks checks by the level and tier of their requirements, the most important first.

@@ -326,4 +326,28 @@ func TestTheEvidenceOfAWrongListBeginsWithTheWrite(t *testing.T) {
 	if want := []string{"register", "listed"}; !slices.Equal(steps, want) {
 		t.Errorf("expected the evidence %q, found %q", want, steps)
 	}
+	checkFindings(t, run, "found `\"weight\":7`")
+}
+
+func TestEachChangeThatIsNotPushedIsAFinding(t *testing.T) {
+	twoBugs := func(b *behaviour.Behaviour) {
+		b.Push.OnDeregistration = false
+		b.Push.OnDisconnect = false
+	}
+
+	const closed, removed = "naming.lifecycle.connection-close-pushed.grpc", "naming.lifecycle.deregistration-pushed.grpc"
+	run := runChanged(t, twoBugs, closed, removed, "naming.push.change-pushed.deregistration-udp")
+
+	want := []string{"Subscribers do not get the push after a deregistration", checksByLine()[line][closed].Rule.Violation}
+	if found := titlesOf(run); !slices.Equal(found, want) {
+		t.Errorf("expected the findings %q, found %q", want, found)
+	}
+}
+
+func TestTheEvidenceOfAClientBeginsWithTheChangeThatItMisses(t *testing.T) {
+	run := runChanged(t, func(b *behaviour.Behaviour) { b.Push.OnDeregistration = false }, "naming.compat.official-clients.rust-subscribe")
+
+	if first := run.Problems()[0].Checks[0].Evidence[0]; !strings.Contains(string(first.Data), "deregisterInstance") {
+		t.Errorf("expected the deregistration, found %s %s", first.Name, first.Data)
+	}
 }

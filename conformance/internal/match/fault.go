@@ -118,6 +118,8 @@ func (d diagnosis) diagnoseFault(f *Fault) engine.Diagnosis {
 		found = missingRoute(x)
 	case f.Kind == reports.Refused:
 		found = refusal(x)
+	default:
+		return engine.Diagnosis{Deviation: found, Event: f.Step.Ref(), Trigger: d.trigger()}
 	}
 	return engine.Diagnosis{Deviation: found, Event: f.Step.Ref()}
 }

@@ -38,6 +38,9 @@ type verdict struct {
 	cause string
 	// expected says in words what the answer should have shown, and property which property of it.
 	expected, property string
+	// differing is a property of the answer that has a wrong value, and value is that value.
+	differing string
+	value     any
 	// state is the wrong state that a read has shown.
 	state api.State
 	// isNeverSeen is true if no read of the whole recording has shown an item.

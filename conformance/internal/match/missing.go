@@ -57,6 +57,9 @@ func surveyRoutes(events iter.Seq[reports.Event]) any {
 	seen := map[[2]string]bool{} // routes in scenarios
 	for e := range events {
 		x := Read(e)
+		if e.Kind == reports.KindPush && strings.HasSuffix(e.Name, ".push") {
+			uses[pushesOver(x.Type == "NotifySubscriberRequest")] = routeUse{served: true}
+		}
 		if !x.isExchange() {
 			continue
 		}

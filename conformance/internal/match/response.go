@@ -209,6 +209,9 @@ func (a *ResponseMatcher) wrongProperty(code string, x Answer, name string, want
 	if found == nil {
 		return v.about(strings.TrimPrefix(name, "data."))
 	}
+
+	v.differing = strings.TrimPrefix(name, "data.")
+	v.value = found
 	return v
 }
 

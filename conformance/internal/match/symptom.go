@@ -2,10 +2,14 @@ package match
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
+	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -21,6 +25,7 @@ func (d diagnosis) symptom() (reports.Deviation, bool) {
 	found := deviation(kind, d.examined, "", text)
 	found.Blocks = kind == reports.MissingEntry && d.isPrecondition()
 	found.AfterWrite = d.lastWrite()
+	found.Found = d.failingValue()
 	return found, true
 }
 
@@ -57,21 +62,60 @@ func (d diagnosis) lastWritingStep() (_ Answer, exists bool) {
 // so the step of a mark comes after it.
 func (d diagnosis) trigger() *reports.EventRef {
 	examined := d.examined.Event
-	if examined.Kind != reports.KindMark || examined.Name == WaitExpired {
-		if step, exists := d.lastWritingStep(); exists {
-			return new(step.Event.Ref())
-		}
-		return nil
+
+	step, exists := d.lastWritingStep()
+	if examined.Kind == reports.KindMark && examined.Name != WaitExpired {
+		step, exists = d.firstChangeFrom(examined)
 	}
 
+	if !exists {
+		return nil
+	}
+	return new(step.Event.Ref())
+}
+
+// firstChangeFrom returns the first step from an event on that writes data or closes a connection.
+func (d diagnosis) firstChangeFrom(e reports.Event) (_ Answer, exists bool) {
 	for _, step := range d.steps {
-		closes := step.Event.Kind == reports.KindMark && strings.HasSuffix(step.Event.Name, ".closed")
-		isLater := step.Event.Timeline == examined.Timeline && step.Event.Seq >= examined.Seq
-		if isLater && (closes || (step.isWrite() && step.request.storesData())) {
-			return new(step.Event.Ref())
+		isLater := step.Event.Timeline == e.Timeline && step.Event.Seq >= e.Seq
+		if isLater && (step.closes() || (step.isWrite() && step.request.storesData())) {
+			return step, true
 		}
 	}
-	return nil
+	return Answer{}, false
+}
+
+func (a Answer) closes() bool {
+	return a.Event.Kind == reports.KindMark && strings.HasSuffix(a.Event.Name, ".closed")
+}
+
+// failingValue returns the wrong property of the examined answer as JSON, or "".
+func (d diagnosis) failingValue() string {
+	const longest = 60
+
+	name, value := d.verdict.differing, d.verdict.value
+	if name == "" && d.verdict.code == WrongBody {
+		name = onlyProperty(d.examined, d.verdict.expected)
+		value = commonValue(d.examined, name)
+	}
+	if value == nil {
+		return ""
+	}
+
+	encoded, _ := json.Marshal(value) // it was read from JSON
+	text := uniqueName.ReplaceAllString(string(encoded), "…")
+	return strconv.Quote(name) + ":" + plaintext.Cut(text, longest)
+}
+
+// commonValue returns the value that all listed instances have for a property, or nil. Otherwise it is not known which one is wrong.
+func commonValue(x Answer, name string) any {
+	hosts, _ := x.Hosts()
+	differs := func(h Host) bool { return !reflect.DeepEqual(h.Raw[name], hosts[0].Raw[name]) }
+
+	if len(hosts) == 0 || slices.ContainsFunc(hosts, differs) {
+		return nil
+	}
+	return hosts[0].Raw[name]
 }
 
 func (d diagnosis) describe() (reports.DeviationKind, string) {
@@ -84,7 +128,7 @@ func (d diagnosis) describe() (reports.DeviationKind, string) {
 	case v.code == TooLate:
 		return reports.WrongTime, "Changes come too late"
 	case d.awaitsMessage() && !d.readsSeries():
-		return reports.MissingMessage, missingMessages(d.verdict.message)
+		return reports.MissingMessage, d.missingMessages()
 	case x.request.route() == "" || v.code == "":
 		return "", ""
 	case d.isProvoked(x):
@@ -97,6 +141,9 @@ func (d diagnosis) describe() (reports.DeviationKind, string) {
 		return reports.WrongContent, wrongState(v)
 	case !x.isExchange():
 		return reports.WrongContent, "Messages of the server differ from those of Nacos"
+	}
+	if v.differing != "" {
+		return reports.WrongContent, requests + " are answered with a wrong value of " + quote(v.differing)
 	}
 	if name := onlyProperty(x, v.expected); name != "" {
 		return reports.WrongContent, "Instances are listed with a wrong value of " + quote(name)
@@ -136,12 +183,13 @@ func (d diagnosis) describeError() (reports.DeviationKind, string) {
 	return reports.WrongError, "Errors have other texts or codes than those of Nacos"
 }
 
-// missingMessages describes that messages of a name did not come, whichever client has waited for them.
-func missingMessages(name string) string {
+// missingMessages describes that the awaited messages did not come, whichever client has waited for them.
+func (d diagnosis) missingMessages() string {
+	name := d.verdict.message
 	kind := name[strings.LastIndex(name, ".")+1:]
 	switch kind {
 	case "push":
-		return "Subscribers do not get the pushes that they should"
+		return d.missingPushes()
 	case "poll-answer", "ConfigChangeNotifyRequest":
 		return "Listeners do not get the notifications that they should"
 	case "request", "connection":
