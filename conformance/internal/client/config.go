@@ -184,19 +184,13 @@ func (c *Configs) Write(step string, r api.Request) api.Answer {
 
 // Sample sends a read of a configuration as one sample of a series.
 func (c *Configs) Sample(series string, r api.Request) api.ServedConfig {
-	served, _ := c.sample(series, r)
-	return served
-}
-
-func (c *Configs) sample(series string, r api.Request) (api.ServedConfig, api.Answer) {
 	s := c.session
 	if c.Connection != nil {
-		answer := c.Connection.exchange(reports.KindSample, series, r)
-		return c.API.ServedConfig(answer, nil), answer
+		return c.API.ServedConfig(c.Connection.exchange(reports.KindSample, series, r), nil)
 	}
 
 	x := s.exchange(s.ctx, reports.KindSample, c.name+"."+series, r)
-	return c.API.ServedConfig(api.HTTPAnswer(x), x.ResponseHeader), api.HTTPAnswer(x)
+	return c.API.ServedConfig(api.HTTPAnswer(x), x.ResponseHeader)
 }
 
 // Await reads until the configuration has the content. The empty content stands for "not found".
@@ -214,16 +208,7 @@ func (c *Configs) AwaitRead(series string, r api.Request, content string) {
 
 // AwaitUntil is AwaitRead with a condition.
 func (c *Configs) AwaitUntil(series string, r api.Request, holds func(api.ServedConfig) bool) {
-	start := c.session.Now()
-	seen := false
-	c.session.Watch(c.patience(), func() bool {
-		served, answer := c.sample(series, r)
-		seen = holds(served)
-
-		lacksHandler := answer.Type == errorResponse && c.session.Now().Sub(start) > VisibleWithin()
-		return seen || lacksHandler
-	})
-
+	seen := c.session.waitFor(c.patience(), func() bool { return holds(c.Sample(series, r)) })
 	if !seen && !c.wasRefused.Load() {
 		c.session.gaveUpOnConfigs.Store(true)
 	}

@@ -144,6 +144,7 @@ func (c *Connection) record(kind reports.Kind, name, payloadType string, send fu
 	if c.conn != nil && !s.isUnresponsive() {
 		x = send(ctx)
 		s.note(x.ResponseType != "")
+		s.answers.note(api.GRPCAnswer(x), x.ResponseType != "" && x.ResponseType != errorResponse)
 	}
 	x.Body = s.withoutOthers(x.Type, x.Body)
 	if !c.hasPlainSteps {

@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/match"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -64,13 +65,17 @@ func (m *marker) watch(s *Session) {
 func write(s *Session, i api.Instance, version string) (lag time.Duration, isVisible bool) {
 	s.note(true)              // go on after a pause of the server
 	s.List("list", i.Service) // some servers are only late for services that were read before
-	s.Register("register", i.With("metadata", "version="+version))
+	registration := s.Register("register", i.With("metadata", "version="+version))
+	if undo.RefusesRequest(registration) || registration.LacksRoute() {
+		s.Sleep(PollInterval) // the caller may write again at once
+		return 0, false
+	}
+
 	written := s.Now()
-	s.Watch(patience, func() bool {
+	isVisible = s.waitFor(patience, func() bool {
 		lag = s.Now().Sub(written)
 		host, _ := s.SampleList(i.Service).Host(i.Address())
-		isVisible = host.Metadata["version"] == version
-		return isVisible
+		return host.Metadata["version"] == version
 	})
 	return lag, isVisible
 }

@@ -172,7 +172,7 @@ func (p reachProbe) awaitHealthCheck(ctx context.Context, limit time.Duration) (
 		e.Open(nil)
 		i := e.Instance(s.NewService("reach"))
 		s.Register("register", i)
-		s.Watch(limit, func() bool {
+		s.waitFor(limit, func() bool {
 			shown = s.SampleStatuses(i.Service).State(e.Address())
 			isReached = e.reached.Load()
 			return isReached || shown == api.Unhealthy

@@ -63,6 +63,7 @@ type state struct {
 	standIns   map[string]*Connection // see standIn
 	unmet      error                  // the prerequisite that ended the scenario
 
+	answers         answerCounts
 	waitedInVain    atomic.Bool // see AwaitVisible
 	gaveUpOnConfigs atomic.Bool // see Configs.patience
 	missedAnswer    atomic.Bool // of any request, which the server may still carry out
@@ -178,6 +179,7 @@ func (s *Session) RestartServer() {
 		err := engine.Restart(s.ctx, s.target.Restart)
 		s.Require(err == nil, "a server that can be restarted is needed: %v", err)
 		NoteRestart(s.target, s.rec)
+		s.answers.noteRestart()
 		s.http.Close() // a write on a connection to the old server would fail, and not be repeated
 	}
 	s.Mark("restarted")
@@ -268,6 +270,7 @@ func (s *Session) do(ctx context.Context, name string, r api.Request) wire.HTTPE
 	case !s.isUnresponsive():
 		x = s.http.Do(ctx, s.withDefaults(r).HTTPRequest)
 		s.noteHTTP(x)
+		s.answers.note(api.HTTPAnswer(x), x.Status == http.StatusOK)
 		x.Body = s.withoutOthers(r.Path, x.Body)
 	}
 	return x

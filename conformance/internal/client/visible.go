@@ -50,11 +50,7 @@ func (s *Session) AwaitVisible(conditions ...func() bool) {
 
 func (s *Session) await(holds func() bool) {
 	start := s.Now()
-	held := false
-	s.Watch(s.conditionLimit(), func() bool {
-		held = holds()
-		return held
-	})
+	held := s.waitFor(s.conditionLimit(), holds)
 	if held {
 		if s.Now().Sub(start) > VisibleWithin() {
 			s.rec.Delayed()

@@ -7,6 +7,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 func TestWaits(t *testing.T) {
@@ -14,6 +15,14 @@ func TestWaits(t *testing.T) {
 	after := func(d time.Duration) func() bool {
 		start := time.Now()
 		return func() bool { return time.Since(start) >= d }
+	}
+	getting := func(s *Session, statuses ...int) func() bool {
+		reads := 0
+		return func() bool {
+			s.answers.note(api.Answer{Status: statuses[reads%len(statuses)]}, false)
+			reads++
+			return false
+		}
 	}
 	tests := []struct {
 		name    string
@@ -28,6 +37,9 @@ func TestWaits(t *testing.T) {
 		{"a slow server gets more than the limit", func(s *Session) { s.AwaitVisible(after(6 * time.Second)) }, 6 * time.Second, 0},
 		{"a false condition expires", func(s *Session) { s.AwaitVisible(never) }, patience, 1},
 		{"only the first false condition gets much time", func(s *Session) { s.AwaitVisible(never, never) }, patience + VisibleWithin(), 2},
+		{"a constant refusal ends a wait", func(s *Session) { s.AwaitVisible(getting(s, 400)) }, VisibleWithin(), 1},
+		{"a busy server gets its time", func(s *Session) { s.AwaitVisible(getting(s, 400, 503)) }, patience, 1},
+		{"a starting server gets its time", func(s *Session) { s.answers.noteRestart(); s.AwaitVisible(getting(s, 400)) }, patience, 1},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
