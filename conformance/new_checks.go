@@ -49,9 +49,6 @@ var predecessors = map[string][]string{
 	"naming.compat.group-parameter":         {"naming.lifecycle.grouped-name"},
 }
 
-// requestForms is the check that fails for the requests which all other checks send in another form.
-const requestForms = "naming.lifecycle.request-forms.all"
-
 // hasPassedBefore reports whether the file says that the server took the bare request of a new check. The older checks no longer
 // send that request, so an excuse for the new check would hide a regression.
 func (o Options) hasPassedBefore(check string, planned []string) bool {

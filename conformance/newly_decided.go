@@ -30,7 +30,7 @@ type earlierSetUps struct {
 // tryEarlierSetUps sends bare requests only if the file of the run is about those, and the run sends others.
 func tryEarlierSetUps(ctx context.Context, env environment, o Options) (s earlierSetUps) {
 	used := o.ways.used
-	s.lackAdjustments = o.Baseline == nil && o.Catalogue > 0 && o.Catalogue <= lastCatalogueWithFixedForms && len(used.Differences) > 0
+	s.lackAdjustments = o.Baseline == nil && o.Catalogue > 0 && o.Catalogue <= lastCatalogueWithFixedForms && len(o.ways.forms.current().Differences) > 0
 	s.areRefused = s.lackAdjustments
 
 	hasEarlierEntries := slices.ContainsFunc(o.Expectations, func(e reports.Expectation) bool { return e.IsEarlier })

@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/reports/checkid"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 func TestOnlyChecksThatWereNotDecidedGetAWarning(t *testing.T) {
@@ -99,5 +100,46 @@ func TestPredecessorsExist(t *testing.T) {
 			ids = append(ids, requirement+".v1")
 		}
 		NewWithT(t).Expect(checkid.ExcuseNewer(3157, ids)).To(ConsistOf(HaveField("Check", ids[0])))
+	}
+}
+
+func TestAFileFromBeforeTheSearchGetsWarningsOnlyIfTheServerNeedsAdjustments(t *testing.T) {
+	needing := []api.Difference{{Route: "POST /v1/ns/instance"}}
+
+	for name, c := range map[string]struct {
+		catalogue   int
+		differences []api.Difference
+		knownCase   reports.DeviationKind
+		// These are the exit codes if the check passes, and if it has another symptom.
+		passes, differs int
+	}{
+		"a refusal in a file of 0.9.0": {lastCatalogueWithFixedForms, needing, reports.Refused, 0, 0},
+		"another failure in that file": {lastCatalogueWithFixedForms, needing, reports.MissingEntry, 3, 1},
+		"a server without differences": {lastCatalogueWithFixedForms, nil, reports.Refused, 3, 1},
+		"a later file":                 {lastCatalogueWithFixedForms + 1, needing, reports.Refused, 3, 1},
+	} {
+		known := reports.Expectation{Check: "a", Verdict: reports.Fail, Symptom: reports.KnownSymptom{Code: "missing", Case: string(c.knownCase)}}
+		o := Options{Catalogue: c.catalogue, Expectations: []reports.Expectation{known}, ways: &runWays{}}
+		o.ways.forms.ways.Differences = c.differences
+		o.ways.earlier = tryEarlierSetUps(t.Context(), environment{}, o)
+
+		exit := func(verdict reports.Verdict) int {
+			plan := reports.Plan{Checks: []reports.PlannedCheck{{ID: "a", Applies: true}}}
+			return decision.Assemble(&reports.Log{
+				Plan: plan, Expectations: append(o.Expectations, newlyDecided(o, plan)...), End: &reports.End{},
+				Results: []reports.Result{{Check: "a", Verdict: verdict, Symptoms: []reports.Symptom{{Code: "wrong-body", Case: "wrong-content"}}}},
+			}).Exit
+		}
+		NewWithT(t).Expect([]int{exit(reports.Pass), exit(reports.Fail)}).To(Equal([]int{c.passes, c.differs}), name)
+	}
+}
+
+func TestAFileFromBeforeTheSearchExcusesRefusedFormsOnlyIfItHasARefusal(t *testing.T) {
+	plan := reports.Plan{Checks: []reports.PlannedCheck{{ID: requestForms, Applies: true}}}
+
+	for kind, isExcused := range map[reports.DeviationKind]bool{reports.Refused: true, reports.WrongContent: false} {
+		known := reports.Expectation{Check: "a", Verdict: reports.Fail, Symptom: reports.KnownSymptom{Code: "missing", Case: string(kind)}}
+		o := Options{Catalogue: lastCatalogueWithFixedForms, Expectations: []reports.Expectation{known}}
+		NewWithT(t).Expect(len(newChecks(o, plan)) > 0).To(Equal(isExcused), string(kind))
 	}
 }

@@ -204,13 +204,16 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 		given.ways = o.ways
 	}
 	env.ways = o.ways.used
+	env.waysOfScenario = o.ways.forScenarios(env, o, d)
+	o.Source.Target().Undo.Adjust(o.ways.forms.current().Form) // a repetition can have another server
 	if o.Keep != nil {
 		o.Keep.file.Ways = env.ways
 	}
 
 	reach := findReach(ctx, env, o, d.risks, plan.Record())
 	ctx = reach.inform(ctx)
-	if reach.affected > 0 {
+	o.Also = o.checksOfDifferences(plan)
+	if reach.affected > 0 || len(o.Also) > 0 {
 		if plan, err = planFor(o, d, reach, generated); err != nil {
 			cleaner.Finish()
 			return nil, nil, err
@@ -223,10 +226,11 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 	}
 
 	planned := plan.Record()
+	found := o.ways.forms.current()
 	o.Header = describe(o, warm)
 	named := requirements.DefectStatements(versionToExcuse(o), defectsToName(o, defects, planned))
-	o.Header.Statements = slices.Concat(reach.statements(), o.Header.Statements, named, d.risks.statements(plan), ways.Statements(env.ways))
-	o.Header.Ways = ways.Record(env.ways)
+	o.Header.Statements = slices.Concat(reach.statements(), o.Header.Statements, named, d.risks.statements(plan), ways.Statements(found))
+	o.Header.Ways = ways.Record(found)
 	if generated != nil {
 		generated.Select(planned)
 		o.Header.Statements = append(o.Header.Statements, generated.LeftOut()...)
@@ -242,7 +246,8 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 	log, err := engine.Run(client.WithQueues(ctx), engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
 		Expectations: expectations, Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
-		Doubt: o.Source.Target().Interruption, Confirm: confirmerFor(plainCtx, given, generated), RestartAfterCrash: restarterFor(ctx, o, env),
+		Remedy: remedyFor(env, o),
+		Doubt:  o.Source.Target().Interruption, Confirm: confirmerFor(plainCtx, given, generated), RestartAfterCrash: restarterFor(ctx, o, env),
 	})
 	return log, plan, err
 }
@@ -268,6 +273,8 @@ type environment struct {
 	sdk  fixtures.SDK
 	api  func() *api.Version
 	ways api.Ways
+	// waysOfScenario replaces ways in Lease. It may be nil.
+	waysOfScenario func(ctx context.Context, scenario string) (api.Ways, error)
 	// forbidsInstances leaves out the warm-up and the marker, which register instances outside the scenarios.
 	forbidsInstances bool
 	// leasing is full while a cluster may be starting or closing. Waiting for a mutex would stop virtual time, which both need.
@@ -282,6 +289,14 @@ func newEnvironment(source fixtures.Source, sdk fixtures.SDK) environment {
 }
 
 func (e environment) Lease(ctx context.Context, scenario string, class engine.Class) (*fixtures.Target, func(), error) {
+	if e.waysOfScenario != nil {
+		own, err := e.waysOfScenario(ctx, scenario)
+		if err != nil {
+			return nil, nil, err
+		}
+		e.ways = own
+	}
+
 	if cluster.HasScenario(scenario) {
 		return e.leaseCluster(ctx)
 	}

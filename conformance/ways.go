@@ -19,7 +19,9 @@ import (
 
 // runWays has the ways of a run, and what is needed to find them again.
 type runWays struct {
-	used api.Ways
+	// used is for the sweep, and for a baseline that the run makes.
+	used  api.Ways
+	forms forms
 	// lost are the ways of the baseline that have not worked at the start of the run.
 	lost    []api.Way
 	options ways.Options
@@ -42,30 +44,23 @@ func (o Options) waysForWarmUp() api.Ways {
 func findWays(ctx context.Context, env environment, o Options, plan *engine.Plan[*fixtures.Target], d deployment, warm warmth) *runWays {
 	w := &runWays{options: allowedWrites(env, o, plan, d)}
 	w.options.HasMetRefusal = warm.hasMetRefusal
+	w.forms.known = knownRoutes(o)
+
 	if o.Baseline == nil {
-		w.options.ShowsLostWrites = !knowsDifferences(o, plan)
+		w.options.ShowsLostWrites = !isPlanned(plan, requestForms) && !o.listsRefusedForms()
 		w.used = w.find(ctx, env)
-		return w
+	} else {
+		w.used = o.Baseline.file.Ways
+		w.options.Form = &w.used.Form
 	}
 
-	w.used = o.Baseline.file.Ways
-	w.options.Form = &w.used.Form
-	if len(w.used.Tried) > 0 { // a baseline up to release 0.8.0 has none
-		found := w.find(ctx, env)
-		w.lost = w.options.Lost(w.used, found)
-		w.used.Differences = found.Differences
+	if o.Baseline != nil && len(w.used.Tried) > 0 { // a baseline up to release 0.8.0 has none
+		w.lost = w.options.Lost(w.used, w.find(ctx, env))
 	}
+
+	w.forms.ways = w.used
+	w.searchKnownRoutes(ctx, env)
 	return w
-}
-
-// knowsDifferences reports whether the user learns of the requests that need adjustments: from this run, or from the expectations file.
-func knowsDifferences(o Options, plan *engine.Plan[*fixtures.Target]) bool {
-	for _, c := range plan.Record().Checks {
-		if c.ID == requestForms && c.Applies && c.NotRun == "" {
-			return true
-		}
-	}
-	return slices.ContainsFunc(o.Expectations, func(e reports.Expectation) bool { return e.Covers(requestForms) })
 }
 
 func (w *runWays) find(ctx context.Context, env environment) api.Ways {

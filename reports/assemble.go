@@ -27,7 +27,7 @@ func NewRun(log *Log) *Run {
 // Describe adds all that follows from the decided results: the summary, the findings and the statements.
 func (r *Run) Describe(log *Log) {
 	markBlocked(r.Checks)
-	markRefusedForms(r.Checks, log.Header.Ways)
+	markRefusedForms(r.Checks, log)
 	markRefusedNulls(r.Checks, log.Events)
 	r.Races = log.Confirmation().Races
 	r.Copies = log.Confirmation().Copies

@@ -31,13 +31,9 @@ type Example struct {
 	Answer  string `json:"answer"`
 }
 
-// markRefusedForms sets CheckResult.RefusedForm. The ways may be nil.
-func markRefusedForms(checks []CheckResult, ways *Ways) {
-	if ways == nil {
-		return
-	}
-
-	for _, same := range lists.GroupBy(ways.Differences, func(d RequestDifference) string { return d.Title }) {
+// markRefusedForms sets CheckResult.RefusedForm.
+func markRefusedForms(checks []CheckResult, log *Log) {
+	for _, same := range lists.GroupBy(differencesIn(log), func(d RequestDifference) string { return d.Title }) {
 		form := &RefusedForm{
 			Title: same[0].Title, Routes: lists.Distinct(same, func(d RequestDifference) string { return d.Route }),
 			Refused: exampleOf(exchangeIn(same[0].Refused)), Accepted: exampleOf(exchangeIn(same[0].Accepted)),
@@ -49,6 +45,21 @@ func markRefusedForms(checks []CheckResult, ways *Ways) {
 			}
 		}
 	}
+}
+
+// differencesIn can return a difference more than once.
+func differencesIn(log *Log) (all []RequestDifference) {
+	if ways := log.Header.Ways; ways != nil {
+		all = slices.Clone(ways.Differences)
+	}
+
+	for _, e := range log.Events {
+		var recorded []RequestDifference
+		if e.Name == EventRefusedForms && json.Unmarshal(e.Data, &recorded) == nil {
+			all = append(all, recorded...)
+		}
+	}
+	return all
 }
 
 // exchangeIn returns the zero value for other data.

@@ -5,6 +5,10 @@ import "encoding/json"
 // TopicWays is the topic of the note about the ways of a run.
 const TopicWays = "ways"
 
+// EventRefusedForms is the name of a fact with all RequestDifferences that a run knows by then. The header lacks those that only
+// scenarios have met.
+const EventRefusedForms = "refused-forms"
+
 // Ways says how a run has registered, read and published where that was not the subject of a check.
 type Ways struct {
 	// Form is the base of the form of its HTTP requests: "client", or that of an earlier baseline: "full", or empty for bare requests.

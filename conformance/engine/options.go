@@ -16,6 +16,8 @@ type Options struct {
 	Select []string
 	// Labels is an expression in Ginkgo's label filter language: "level:must && !time:slow".
 	Labels string
+	// Also has the ids of checks that run although Select or Labels leave them out. Reports do not show it as a part of the selection.
+	Also []string
 	// Levels selects requirements by level. An empty list selects all.
 	Levels []reports.Level
 	// Tiers selects requirements by tier. An empty list selects all.

@@ -285,7 +285,7 @@ func (b *evaluation) evaluateLast(c Check) reports.Result {
 
 	result := first
 	for _, recording := range []string{secondRecording, thirdRecording} {
-		if !mayBeRepeated(result) {
+		if !mayBeRepeated(result) && !c.ReadsLastRecording {
 			break
 		}
 

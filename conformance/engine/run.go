@@ -32,6 +32,8 @@ type Session[E any] struct {
 	CompareErrors func(*reports.Log) *reports.BaselineComparison
 	// Confirm gets the log after that. It may repeat checks, and adds what it finds to the end of the log. It may be nil.
 	Confirm func(*reports.Log)
+	// Remedy may be nil.
+	Remedy *Remedy
 	// RestartAfterCrash starts the first target again, and returns when it is ready for scenarios. The run then goes on after a crash
 	// of any target, and records the spoiled scenarios again. If it is nil, a crash ends the run.
 	RestartAfterCrash func(context.Context) error

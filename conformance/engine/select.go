@@ -29,6 +29,9 @@ func chosen(checks []plannedCheck, o Options) (map[string]bool, error) {
 			picked[c.ID] = true
 			some = some || o.hasTier(c.Check)
 		}
+		if level && slices.Contains(o.Also, c.ID) {
+			picked[c.ID] = true
+		}
 	}
 	if !some {
 		return nil, fmt.Errorf("the selection matches no check: %s; %d checks exist, `list` shows them with their labels",

@@ -261,6 +261,7 @@ func (r serverRun[E]) recordPhases(ctx context.Context) {
 		await(ctx, r.furtherEnded)
 	}
 
+	r.remedy(ctx)
 	r.repeat(ctx)
 	r.repeatAfterLoad(ctx)
 

@@ -110,6 +110,8 @@ type Check struct {
 	Features []string
 	// WithFaults says that slow and lost answers are part of its scenarios, so that they put no failure in doubt.
 	WithFaults bool
+	// ReadsLastRecording says that a further recording of its scenario knows more, and so also replaces a pass; see Remedy.
+	ReadsLastRecording bool
 	// Verify states its expectations on h through g. The same history must always give the same verdict.
 	Verify func(g gomega.Gomega, h History)
 	// Diagnose finds the step that went wrong when the check has failed or is untestable. It may be nil.

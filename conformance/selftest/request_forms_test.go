@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 
@@ -241,6 +242,27 @@ func TestARunningServerThatIgnoresAFormGetsNoWriteWithoutAQuery(t *testing.T) {
 	g.Expect(found.Differences).To(ConsistOf(HaveField("Adjustments", ConsistOf(api.OnlyInForm))))
 }
 
+// The server reads only the query. Its answer changes with the namespace, which a large set of adjustments adds together with a copy.
+func TestAnAnswerThatAnAdditionChangesAllowsNoMove(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var nameless atomic.Int32
+		target := behindFilter(t, *startInMemory(t, line).Target(), func(w http.ResponseWriter, r *http.Request) bool {
+			if !isRoute(r, registration) {
+				return false
+			}
+			if r.URL.RawQuery == "" {
+				nameless.Add(1)
+			}
+
+			http.Error(w, fmt.Sprint("has a namespace: ", r.URL.Query().Has("namespaceId")), http.StatusBadRequest)
+			return true
+		})
+
+		ways.Find(t.Context(), &target, ways.Options{Instances: true})
+		NewWithT(t).Expect(nameless.Load()).To(BeZero())
+	})
+}
+
 func TestARequestWithoutItsEffectIsNotAccepted(t *testing.T) {
 	ignoresQuery := oddServer{registration, []oddity{{isRefused: func(r received) bool { return len(r.form) == 0 }}}}
 
@@ -264,12 +286,8 @@ func TestAGivenFormIsKept(t *testing.T) {
 	old, _ := findWith(t, needsForm, ways.Options{})
 
 	g := NewWithT(t)
-	same, _ := findWith(t, needsForm, ways.Options{Form: &old.Form})
-	g.Expect(same.Differences).To(HaveLen(1))
-
 	repaired, _ := findWith(t, oddServer{}, ways.Options{Form: &old.Form})
 	g.Expect(repaired.Form).To(Equal(old.Form))
-	g.Expect(repaired.Differences).To(BeEmpty())
 
 	worse, _ := findWith(t, needsForm, ways.Options{Form: &api.ClientForm})
 	g.Expect(worse.Form).To(Equal(api.ClientForm))

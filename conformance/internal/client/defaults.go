@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/fixtures/ways"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -57,28 +58,27 @@ func (s *Session) adjusted(r api.Request) api.Request {
 	return s.target.Ways.Form.OnlyAdjustments().Apply(r)
 }
 
-// Names of the events of RecordDifferences.
+// Names of the requests of RecordDifferences.
 const (
 	RefusedRequest  = "refused"
 	AcceptedRequest = "accepted"
-	Differences     = "differences"
 )
 
-// RecordDifferences records what the start of the run has found out about the form of requests: both requests of each difference, and
-// then the fact Differences. It returns false if the run has seen no request over HTTP work, and so knows nothing about their form.
+// RecordDifferences records what the run has found out about the form of requests: both requests of each difference, and then the fact
+// reports.EventRefusedForms. It returns false if the run has seen no request over HTTP work, and so knows nothing about their form.
 func (s *Session) RecordDifferences() (isKnown bool) {
 	if s.rehearsal != nil {
 		return true
 	}
 
-	ways := s.target.Ways
-	for _, d := range ways.Differences {
+	found := s.target.Ways
+	for _, d := range found.Differences {
 		now := time.Now()
 		s.rec.Record(reports.KindRequest, RefusedRequest, now, now, d.Refused)
 		s.rec.Record(reports.KindRequest, AcceptedRequest, now, now, d.Accepted)
 	}
-	s.rec.Fact(Differences, ways.Differences)
+	s.rec.Fact(reports.EventRefusedForms, ways.Record(found).Differences)
 
 	worksOverHTTP := func(w api.Way) bool { return w.Problem == "" && w.Name != api.GRPC.Name && w.Name != api.Implicit }
-	return len(ways.Differences) > 0 || slices.ContainsFunc(ways.Tried, worksOverHTTP)
+	return len(found.Differences) > 0 || slices.ContainsFunc(found.Tried, worksOverHTTP)
 }

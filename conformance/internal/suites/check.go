@@ -26,6 +26,7 @@ type Check struct {
 	versions             []*api.Version
 	needsHTTP            bool
 	isNamedByViolation   bool
+	readsLastRecording   bool
 }
 
 // NewCheck returns a check of a requirement of the area. A requirement with several checks in one scenario gives each a
@@ -74,6 +75,12 @@ func (c Check) NamedByViolation() Check {
 	return c
 }
 
+// ReadingLastRecording sets engine.Check.ReadsLastRecording.
+func (c Check) ReadingLastRecording() Check {
+	c.readsLastRecording = true
+	return c
+}
+
 // diagnose finds the step at which the check went wrong.
 func (c Check) diagnose(f engine.Failure) (engine.Diagnosis, bool) {
 	if c.isNamedByViolation && f.Result.Verdict == reports.Fail && !cannotRead(f) {
@@ -99,7 +106,9 @@ func (c Check) over(version *api.Version, area string, several bool) (check engi
 		return check, false
 	}
 	requirement := checkid.Prefix(cmp.Or(c.area, area)) + c.requirement
-	return engine.Check{ID: requirement + "." + variant, Requirement: requirement, Verify: c.verify, Diagnose: c.diagnose}, true
+	return engine.Check{
+		ID: requirement + "." + variant, Requirement: requirement, Verify: c.verify, Diagnose: c.diagnose, ReadsLastRecording: c.readsLastRecording,
+	}, true
 }
 
 // DoneOverGRPC matches the answer of a gRPC request that succeeded.

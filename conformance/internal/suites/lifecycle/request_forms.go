@@ -2,7 +2,6 @@ package lifecycle
 
 import (
 	"encoding/json"
-	"fmt"
 
 	"github.com/onsi/gomega"
 
@@ -19,20 +18,20 @@ import (
 func requestForms() scenario {
 	return scenario{
 		ID:          "lifecycle.request-forms",
-		Description: "The requests are recorded that the server has taken only in another form at the start of the run.",
+		Description: "The requests are recorded that the server has taken only in another form.",
 		APIs:        suites.AnyHTTP,
 		Run: func(s *client.Session) {
 			isKnown := s.RecordDifferences()
 			s.Assume(isKnown, "no request over HTTP has worked at the start of the run")
 		},
-		Checks: []suites.Check{check("request-forms.all", verifyForms).NamedByViolation()},
+		Checks: []suites.Check{check("request-forms.all", verifyForms).NamedByViolation().ReadingLastRecording()},
 	}
 }
 
 // verifyForms gives each adjustment of each route a symptom, so that a known difference does not excuse a new one.
 func verifyForms(g gomega.Gomega, h engine.History) {
-	var differences []api.Difference
-	fact, _ := h.Named(client.Differences).First()
+	var differences []reports.RequestDifference
+	fact, _ := h.Named(reports.EventRefusedForms).First()
 	g.Expect(json.Unmarshal(fact.Data, &differences)).To(gomega.Succeed())
 	if len(differences) == 0 {
 		return
@@ -40,13 +39,24 @@ func verifyForms(g gomega.Gomega, h engine.History) {
 
 	var symptoms []reports.Symptom
 	for _, d := range differences {
-		for _, a := range d.Adjustments {
-			symptoms = append(symptoms, reports.Symptom{Code: match.WrongStatus, Case: d.Route, Property: string(a)})
+		for _, adjustment := range d.Adjustments {
+			symptoms = append(symptoms, reports.Symptom{Code: codeOf(d), Case: d.Route, Property: adjustment})
 		}
 	}
 	h.ReportSymptoms(symptoms)
 	h.AddEvidence(h.Named(client.RefusedRequest, client.AcceptedRequest).Events()...)
 
-	refused, accepted := differences[0].Describe()
-	h.Decide(reports.Fail, match.WrongStatus, fmt.Sprintf("%s does not take requests %s, but %s", differences[0].Route, refused, accepted))
+	first := differences[0]
+	h.Decide(reports.Fail, codeOf(first), first.Route+": "+first.Title)
+}
+
+// codeOf gives a request that is acknowledged and lost a code of its own, so that a known refusal does not excuse it.
+func codeOf(d reports.RequestDifference) string {
+	var difference api.Difference
+	_ = json.Unmarshal(d.Refused, &difference.Refused) // the run has encoded it
+
+	if difference.IsIgnored() {
+		return match.Missing
+	}
+	return match.WrongStatus
 }
