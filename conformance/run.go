@@ -123,6 +123,7 @@ func planFor(o Options, d deployment, reach reach, generated *sweep.Sweep) (*eng
 		o.Waits = true
 		o.TimePerCase = timePerCase(o.Source)
 	}
+	o.Also = slices.Concat(o.Also, checksOfCells(suites, o))
 	o.OneTargetEach = o.Source.CanStartNew()
 	o.MaxLive = d.maxLive(o)
 	o.Forbidden = d.risks.forbidden(o)
@@ -130,6 +131,23 @@ func planFor(o Options, d deployment, reach reach, generated *sweep.Sweep) (*eng
 	o.Destructive = o.Destructive || o.Source.IsDisposable()
 	o.LatenessPolicy = Trust()
 	return engine.NewPlan(suites, o.Options)
+}
+
+// checksOfCells returns all checks of the cells that the selection names in the table of clients, such as go-listen-early for go-listen.
+// A cell that lacks one of them would be not tested. Labels and repetitions choose single checks.
+func checksOfCells(all []Suite, o Options) (ids []string) {
+	if o.round != nil || o.Labels != "" {
+		return nil
+	}
+
+	for _, suite := range all {
+		for _, c := range suite.Checks {
+			if c.Requirement == "naming.compat.official-clients" && o.Names(c.ID) {
+				ids = append(ids, c.ID)
+			}
+		}
+	}
+	return ids
 }
 
 // isGate reports whether the run writes or compares a baseline, on a server that ends with the run.

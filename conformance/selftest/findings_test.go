@@ -351,3 +351,31 @@ func TestTheEvidenceOfAClientBeginsWithTheChangeThatItMisses(t *testing.T) {
 		t.Errorf("expected the deregistration, found %s %s", first.Name, first.Data)
 	}
 }
+
+func TestWhichSelectedCellsAFaultBreaks(t *testing.T) {
+	const cells = "naming.compat.official-clients."
+
+	for name, c := range map[string]struct {
+		change           func(*behaviour.Behaviour)
+		selected, broken string
+	}{
+		"an acknowledgement that was not asked for": {
+			func(b *behaviour.Behaviour) { b.Connections.AcksEverySetup = true },
+			"csharp-listen csharp-register go-listen", "csharp-listen csharp-listen-early",
+		},
+		"a fault that only a further check meets": {mutated(t, "compat.missing-config-is-server-error"), "go-read-config", "go-read-config-early"},
+	} {
+		var selected, broken []string
+		for cell := range strings.FieldsSeq(c.selected) {
+			selected = append(selected, cells+cell)
+		}
+		for _, id := range notPassed(runChanged(t, c.change, selected...)) {
+			broken = append(broken, strings.TrimPrefix(id, cells))
+		}
+
+		slices.Sort(broken)
+		if found := strings.Join(broken, " "); found != c.broken {
+			t.Errorf("%s: expected that %s fail, found %s", name, c.broken, found)
+		}
+	}
+}

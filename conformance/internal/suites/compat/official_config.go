@@ -285,6 +285,10 @@ func getsChange(c official.Client) official.Finder {
 	notification := consumer + "." + client.ConfigChange
 
 	return func(h engine.History) *match.Fault {
+		if fault := c.StreamFault(h, consumer); fault != nil {
+			return fault
+		}
+
 		change, _ := h.Named(changeMark).First()
 		found := &match.Fault{Step: change, Kind: reports.MissingMessage, Text: "Listeners do not get the notifications that they should"}
 

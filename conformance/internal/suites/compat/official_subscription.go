@@ -148,6 +148,10 @@ func (s *subscriber) update() []api.Answer {
 // learnsOf finds why the subscriber does not have the right instances after a change.
 func learnsOf(c official.Client, ch change) official.Finder {
 	return func(h engine.History) *match.Fault {
+		if fault := c.StreamFault(h, consumer); fault != nil {
+			return fault
+		}
+
 		begun, _ := h.Named(ch.begun).First()
 		ended, _ := h.Named(ch.ended).First()
 

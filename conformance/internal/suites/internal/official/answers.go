@@ -49,7 +49,7 @@ func (c Client) Accept(a api.Answer, payloadType string) *match.Fault {
 	case object["success"] == nil && object["resultCode"] == nil:
 		return lacking("resultCode")
 	}
-	return c.decode(object, anyResponse, payloadType)
+	return c.decodePayload(a, anyResponse, payloadType)
 }
 
 func (c Client) isRefusal(a api.Answer) bool {
@@ -118,7 +118,7 @@ func (c Client) Changed(a api.Answer, config api.Config) (bool, *match.Fault) {
 
 func (c Client) acceptChanges(a api.Answer) *match.Fault {
 	if a.Type == "ConfigChangeNotifyRequest" {
-		return c.decode(a.JSON(), anyRequest)
+		return c.decodePayload(a, anyRequest)
 	}
 	return c.Accept(a, Listening)
 }

@@ -80,6 +80,8 @@ type connecting struct {
 	checksLast bool
 	// awaitsAck is true for a client that gives up if the server announces an acknowledgement of the set-up, and sends none.
 	awaitsAck bool
+	// stopsAtAck is true for a client that asks for no such acknowledgement, and stops reading its stream if it gets one.
+	stopsAtAck bool
 }
 
 // reading is what a client needs in answers and messages.

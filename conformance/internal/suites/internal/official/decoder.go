@@ -3,11 +3,13 @@ package official
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/match"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // decoder has the rules by which the JSON library of a client rejects a whole answer.
@@ -18,6 +20,8 @@ type decoder struct {
 	types map[string]jsonType
 	// booleans has the texts and numbers that the library takes for a boolean all the same, in lower case.
 	booleans []string
+	// needsIntegers is true if the library rejects an integer that is written with a fraction or an exponent.
+	needsIntegers bool
 }
 
 // booleansOfPydantic are the values that pydantic 2 converts.
@@ -78,6 +82,17 @@ func typed(t jsonType, properties string) map[string]jsonType {
 		types[name] = t
 	}
 	return types
+}
+
+// integerAsFloat matches a property that the clients declare as an integer, with a value such as 8080.0 or 1.0e4.
+var integerAsFloat = regexp.MustCompile(`"(resultCode|errorCode|cacheMillis|lastRefTime|port|lastModified)"\s*:\s*-?\d+[.eE]`)
+
+// decodePayload is decode for a whole answer or message. Only its text shows how the numbers are written.
+func (d decoder) decodePayload(a api.Answer, kinds ...string) *match.Fault {
+	if found := integerAsFloat.FindStringSubmatch(a.Body); found != nil && d.needsIntegers {
+		return unusable("Answers have a fraction or an exponent in `%s`, where clients need an integer", found[1])
+	}
+	return d.decode(a.JSON(), kinds...)
 }
 
 // decode returns the first reason why the client cannot read an object of these kinds, or the objects in it.

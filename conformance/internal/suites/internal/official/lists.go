@@ -24,7 +24,7 @@ func (c Client) listIn(a api.Answer, payloadType string) (map[string]any, *match
 
 	var fault *match.Fault
 	if a.Type == "NotifySubscriberRequest" {
-		fault = c.decode(object, anyRequest, a.Type)
+		fault = c.decodePayload(a, anyRequest, a.Type)
 	} else {
 		fault = c.Accept(a, payloadType)
 	}

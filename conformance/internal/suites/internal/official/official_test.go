@@ -91,6 +91,8 @@ func TestWhichClientsCanRead(t *testing.T) {
 		{Subscribed, `"checksum":"",`, ``, []string{"rust"}},
 		{Subscribed, `"lastRefTime":5`, `"lastRefTime":"5"`, []string{"go", "rust", "csharp"}},
 		{Subscribed, `"cacheMillis":10000`, `"cacheMillis":null`, []string{"python", "rust", "csharp"}},
+		{Subscribed, `"cacheMillis":10000`, `"cacheMillis":1.0e4`, []string{"go", "rust", "csharp"}},
+		{push, `"port":80`, `"port":80.0`, []string{"go", "rust", "csharp"}},
 		{Subscribed, `"checksum":""`, `"checksum":"","more":[1]`, nil},
 		{push, `"headers":{},`, ``, []string{"rust"}}, // as eden pushes
 		{push, `"requestId":"1",`, ``, []string{"go"}},

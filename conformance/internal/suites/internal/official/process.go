@@ -128,6 +128,15 @@ func (c Client) ConnectionFault(h engine.History, name string) *match.Fault {
 	return nil
 }
 
+// StreamFault returns why the process with the name reads no pushes and no notifications, or nil.
+func (c Client) StreamFault(h engine.History, name string) *match.Fault {
+	ack, hasAck := h.Named(name + "." + ackStep).First()
+	if !hasAck || !c.stopsAtAck {
+		return nil
+	}
+	return &match.Fault{Step: ack, Kind: reports.WrongContent, Text: "The server sends a `SetupAckRequest` that the client has not asked for"}
+}
+
 // Send sends one of the client's requests, and records it.
 func (p *Process) Send(step, request string, v Values) api.Answer {
 	if p.Connection != nil {

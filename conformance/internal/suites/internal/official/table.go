@@ -177,6 +177,8 @@ var golang = Client{
 		decoder: decoder{
 			required: names{"NotifySubscriberRequest": "requestId", login: "tokenTtl"}, // it panics without either
 			types:    merged(typesOfNacos, typed(aBoolean, "tag")),
+
+			needsIntegers: true,
 		},
 		notifiedBy: groupApart, order: increasing, readsSuccess: true,
 	},
@@ -322,6 +324,8 @@ var rust = Client{
 				host:        "ip port weight healthy enabled ephemeral metadata",
 			},
 			types: merged(typesOfNacos, typed(aText, "tag")),
+
+			needsIntegers: true,
 		},
 		notifiedBy: eitherForm, ignoresClusters: true, order: notDecreasing, checksAllTypes: true,
 	},
@@ -338,7 +342,7 @@ const (
 )
 
 // Source: the classes in src/Nacos/V2/Remote, which System.Text.Json writes with all their null values; ServiceInfoHolder.cs,
-// InstancesChangeNotifier.cs, ConfigRpcTransportClient.cs, SecurityProxy.cs.
+// GrpcClient.cs, InstancesChangeNotifier.cs, ConfigRpcTransportClient.cs, SecurityProxy.cs.
 var csharp = Client{
 	ID: "csharp", Name: "nacos-sdk-csharp 1.3.10", API: api.GRPC,
 	Naming: Module{
@@ -371,6 +375,7 @@ var csharp = Client{
 		LoginHeaders: map[string]string{"Content-Type": formType},
 	},
 	SeesEmptyLists: true, Refreshes: true,
+	connecting: connecting{stopsAtAck: true},
 	reading: reading{
 		decoder: decoder{
 			required: names{serviceInfo: "name", login: "tokenTtl"},
@@ -379,6 +384,8 @@ var csharp = Client{
 				serviceInfo: "cacheMillis lastRefTime", host: "port weight healthy enabled ephemeral",
 			},
 			types: merged(typesOfNacos, typed(aText, "tag")),
+
+			needsIntegers: true,
 		},
 		notifiedBy: groupApart, order: notDecreasing, assumesUsable: true,
 	},
