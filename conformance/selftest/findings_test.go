@@ -326,4 +326,56 @@ func TestTheEvidenceOfAWrongListBeginsWithTheWrite(t *testing.T) {
 	if want := []string{"register", "listed"}; !slices.Equal(steps, want) {
 		t.Errorf("expected the evidence %q, found %q", want, steps)
 	}
+	checkFindings(t, run, "found `\"weight\":7`")
+}
+
+func TestEachChangeThatIsNotPushedIsAFinding(t *testing.T) {
+	twoBugs := func(b *behaviour.Behaviour) {
+		b.Push.OnDeregistration = false
+		b.Push.OnDisconnect = false
+	}
+
+	const closed, removed = "naming.lifecycle.connection-close-pushed.grpc", "naming.lifecycle.deregistration-pushed.grpc"
+	run := runChanged(t, twoBugs, closed, removed, "naming.push.change-pushed.deregistration-udp")
+
+	want := []string{"Subscribers do not get the push after a deregistration", checksByLine()[line][closed].Rule.Violation}
+	if found := titlesOf(run); !slices.Equal(found, want) {
+		t.Errorf("expected the findings %q, found %q", want, found)
+	}
+}
+
+func TestTheEvidenceOfAClientBeginsWithTheChangeThatItMisses(t *testing.T) {
+	run := runChanged(t, func(b *behaviour.Behaviour) { b.Push.OnDeregistration = false }, "naming.compat.official-clients.rust-subscribe")
+
+	if first := run.Problems()[0].Checks[0].Evidence[0]; !strings.Contains(string(first.Data), "deregisterInstance") {
+		t.Errorf("expected the deregistration, found %s %s", first.Name, first.Data)
+	}
+}
+
+func TestWhichSelectedCellsAFaultBreaks(t *testing.T) {
+	const cells = "naming.compat.official-clients."
+
+	for name, c := range map[string]struct {
+		change           func(*behaviour.Behaviour)
+		selected, broken string
+	}{
+		"an acknowledgement that was not asked for": {
+			func(b *behaviour.Behaviour) { b.Connections.AcksEverySetup = true },
+			"csharp-listen csharp-register go-listen", "csharp-listen csharp-listen-early",
+		},
+		"a fault that only a further check meets": {mutated(t, "compat.missing-config-is-server-error"), "go-read-config", "go-read-config-early"},
+	} {
+		var selected, broken []string
+		for cell := range strings.FieldsSeq(c.selected) {
+			selected = append(selected, cells+cell)
+		}
+		for _, id := range notPassed(runChanged(t, c.change, selected...)) {
+			broken = append(broken, strings.TrimPrefix(id, cells))
+		}
+
+		slices.Sort(broken)
+		if found := strings.Join(broken, " "); found != c.broken {
+			t.Errorf("%s: expected that %s fail, found %s", name, c.broken, found)
+		}
+	}
 }
