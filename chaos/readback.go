@@ -90,5 +90,7 @@ func notCovered(coverage *readback.Coverage, seed uint64) []reports.Statement {
 	if covered < all {
 		text += " Not written or not read:"
 	}
-	return []reports.Statement{{Topic: reports.TopicNotCovered, Kind: reports.StatementSummary, Text: text, Details: coverage.Gaps()}}
+
+	short := fmt.Sprintf("The clients wrote or read %d of %d operations of the API.", covered, all)
+	return []reports.Statement{{Topic: reports.TopicNotCovered, Kind: reports.StatementSummary, Text: text, ShortText: short, Details: coverage.Gaps()}}
 }
