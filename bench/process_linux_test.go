@@ -66,7 +66,8 @@ func command(b *testing.B, directory string) func(args ...string) (code int, ver
 		c := exec.CommandContext(b.Context(), path, append([]string{"bench"}, args...)...)
 		c.Dir, c.Env = directory, append(os.Environ(), "TMPDIR="+logs)
 		out, _ := c.CombinedOutput()
-		return c.ProcessState.ExitCode(), string(out[max(0, bytes.LastIndex(out, []byte("Verdict: "))):])
+		verdict, _, _ := bytes.Cut(out[max(0, bytes.LastIndex(out, []byte("Verdict: "))):], []byte("\nfigure "))
+		return c.ProcessState.ExitCode(), string(verdict)
 	}
 }
 

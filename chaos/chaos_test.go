@@ -59,7 +59,7 @@ func shipped(t *testing.T, name string) scenario.Scenario {
 
 func console(run *reports.Run) string {
 	var text strings.Builder
-	reports.WriteConsole(&text, run, reports.ConsoleOptions{})
+	reports.WriteConsole(&text, run, reports.ConsoleOptions{Verbose: true})
 	return text.String()
 }
 

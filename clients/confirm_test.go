@@ -82,7 +82,7 @@ func expectRun(t *testing.T, check string, o clients.Options, exit int, text str
 	}
 
 	var console strings.Builder
-	err = errors.Join(reports.WriteConsole(&console, run, reports.ConsoleOptions{}), reports.WriteHTML(io.Discard, run))
+	err = errors.Join(reports.WriteConsole(&console, run, reports.ConsoleOptions{Verbose: true}), reports.WriteHTML(io.Discard, run))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -55,6 +55,9 @@ func (r *Report) Text() string {
 	case r.Target != "":
 		line("%s", r.Target)
 	}
+	for _, text := range r.verdict() {
+		line("%s", text)
+	}
 	for _, fact := range r.Application {
 		line("application: %s", fact)
 	}
@@ -80,17 +83,20 @@ func (r *Report) Text() string {
 	if len(r.NotExamined) > 0 {
 		line("not examined: %s", strings.Join(r.NotExamined, "; "))
 	}
-	switch {
-	case r.HasProblem():
-	case r.Incomplete:
-		line("")
-		line("The result is incomplete: the notes say what doctor could not find out.")
-		if len(r.Application) > 0 {
-			line("%s", model.WatchAdvice)
-		}
-	default:
-		line("")
-		line("No problem was found in what was examined.")
-	}
 	return b.String()
+}
+
+func (r *Report) verdict() []string {
+	const incomplete = "The result is incomplete: the notes say what doctor could not find out."
+
+	problems := len(lists.Filter(r.Findings, func(f Finding) bool { return f.Level == Problem }))
+	switch {
+	case problems > 0:
+		return []string{fmt.Sprintf("Problems: %d. Notes: %d.", problems, len(r.Findings)-problems)}
+	case r.Incomplete && len(r.Application) > 0:
+		return []string{incomplete, model.WatchAdvice}
+	case r.Incomplete:
+		return []string{incomplete}
+	}
+	return []string{"No problem was found in what was examined."}
 }

@@ -115,11 +115,9 @@ func (r *Run) baselineStatements(b *Baseline) []Statement {
 		}
 	}
 
-	all := []Statement{{
-		Topic: "baseline", Kind: StatementSummary,
-		Text: fmt.Sprintf("Compared with the baseline %s of %s UTC, in %s: %s.", b.Run.Target.title(), b.Run.Start.UTC().Format("2006-01-02 15:04"),
-			Number(sum.Compared, "case"), r.countChanges()),
-	}}
+	compared := fmt.Sprintf("Compared with the baseline %s of %s UTC, in %s",
+		b.Run.Target.title(), b.Run.Start.UTC().Format("2006-01-02 15:04"), Number(sum.Compared, "request"))
+	all := []Statement{{Topic: "baseline", Kind: StatementSummary, Text: compared + ": " + r.countChanges() + ".", ShortText: compared + "."}}
 	if r.Stop != nil && slices.ContainsFunc(r.changes(), entry.Fails) {
 		all = append(all, Statement{
 			Topic: "baseline-unconfirmed", Kind: StatementSummary,
@@ -141,9 +139,9 @@ func (r *Run) baselineStatements(b *Baseline) []Statement {
 		missing = sum.Undecided
 		parts = append(parts, "the rest of the baseline, which --select leaves out")
 	}
-	add(sum.NotInBaseline, "new case", "")
+	add(sum.NotInBaseline, "new request", "")
 	add(newChecks, "new check", "")
-	add(missing, "case", " of the baseline without an answer now")
+	add(missing, "request", " of the baseline without an answer now")
 	add(goneChecks, "check", " of the baseline without a result now")
 	if len(parts) == 0 {
 		return all
@@ -172,9 +170,9 @@ func (r *Run) unsentStatements(unsent int) []Statement {
 	slices.Sort(routes)
 	routes = slices.Compact(routes)
 
-	text := fmt.Sprintf("Not compared: %s that could not be sent, because the server refuses the set-up.", Number(unsent, "case"))
+	text := fmt.Sprintf("Not compared: %s that could not be sent, because the server refuses the set-up.", Number(unsent, "request"))
 	if len(routes) > 0 {
-		text += fmt.Sprintf(" So %s had no case:", Number(len(routes), "route"))
+		text += fmt.Sprintf(" So %s got no request:", Number(len(routes), "endpoint"))
 	}
 	return []Statement{{Topic: "not-sent", Kind: StatementSummary, Text: text, Details: routes}}
 }

@@ -1,7 +1,6 @@
 package reports
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,139 +9,117 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
-// gate prints a run with a baseline that has not passed: the verdict, the list, and little else.
-func (c *console) gate() {
-	c.verdict()
-	c.clients()
-	c.counts()
-	c.line("")
-	c.changes()
-
-	for _, s := range c.run.gateStatements() {
-		c.shortWarning(s)
-	}
-	for _, note := range c.run.gateNotes() {
-		c.wrapped(note, 0)
-	}
-
-	further := "Requests with their set-up, all cases"
-	if c.run.Kind.info().testsClient {
-		further = "The calls and requests of each change,"
-	}
-	c.line("%s and what was not tested: --verbose, or %s in the directory of --out", further, HTMLFile)
-}
-
-// gateStatements returns what follows the list. It leaves out the rating for clients, which is no comparison with the baseline.
-func (r *Run) gateStatements() []Statement {
-	return slices.DeleteFunc(r.statements(StatementSummary, StatementWarning), func(s Statement) bool { return s.Topic == topicClients })
-}
-
-// gateNotes returns the results of the repetitions, the share of tested routes, and what stays on the server.
-func (r *Run) gateNotes() (notes []string) {
-	for _, s := range r.Statements {
-		if s.Topic == TopicSweep || s.Topic == topicSuspects {
-			notes = append(notes, s.shortNote())
-		}
-	}
-	return slices.DeleteFunc(append(notes, r.Cleanup.shortNotes()...), func(note string) bool { return note == "" })
-}
-
-// changes prints the list of a run with a baseline. Without Verbose, harmless changes are listed only if there is nothing else.
-func (c *console) changes() {
-	parts, harmless := partsOf(c.run.changes())
-	for _, p := range parts {
-		c.line("%s:", p.Title)
-		for _, e := range p.Entries {
-			c.entry(e)
-		}
-	}
-
+// listChanges prints the list of a run with a baseline. Without Verbose, harmless changes are listed only if there is nothing else.
+func (c *console) listChanges() {
+	parts, harmless := partsOf(c.changes)
+	c.listParts(parts)
 	if len(parts) > 0 {
-		c.line("")
-		c.out.WriteString("To repeat a change, add its --select to: " + plaintext.Line(c.run.Command) + "\n")
+		c.gap()
 		c.offerAccepting()
 		c.offerVarying(parts)
 	}
+
 	if len(harmless) > 0 && (c.Verbose || len(parts) == 0) {
-		c.harmless(harmless)
+		c.gap()
+		c.listParts([]part{{Title: impactTitles[changes.NoImpact], Entries: harmless}})
+	}
+}
+
+func (c *console) listParts(parts []part) {
+	var listed, more int
+	for _, p := range parts {
+		for i, e := range p.Entries {
+			if !c.isWithin(listed, c.layout.findings) {
+				more++
+				continue
+			}
+
+			if i == 0 {
+				c.line("%s:", p.Title)
+			}
+			c.entry(e, listed)
+			listed++
+		}
+	}
+
+	if more > 0 {
+		c.line("%sand %s", margin, Number(more, "more change"))
 	}
 }
 
 func (c *console) offerAccepting() {
-	if c.run.Baseline.WritesExpectations {
+	if c.run.Baseline.WritesExpectations || !slices.ContainsFunc(c.changes, entry.Fails) {
 		return
 	}
 
-	text := "To accept changes, add " + c.run.acceptFlag() + " to your command"
+	text := "To accept intended changes, add " + c.run.acceptFlag()
 	if c.run.acceptsByID() {
-		text += ", and --accept ID for only one of them"
+		text += ", with --accept ID for only one of them"
 	}
-	c.wrapped(text+". "+afterAccepting, 0)
+	c.wrapped(text+".", 0)
 }
 
-func (c *console) harmless(entries []entry) {
-	c.line("%s:", impactTitles[changes.NoImpact])
-	for i, e := range entries {
-		if i == mostProblems && !c.Verbose {
-			c.line("    and %d more, which --verbose and %s list", len(entries)-i, HTMLFile)
-			break
-		}
-		c.entry(e)
-	}
-	c.line("")
-}
-
-// entry prints the title, an example for the first entries, and how to repeat the entry.
-func (c *console) entry(e entry) {
-	const margin, leastProof, mostExamples = "    ", 60, 18
+// entry prints the title, and an example if the layout has room for it.
+func (c *console) entry(e entry, index int) {
 	fmt.Fprintf(&c.out, "%2d  ", e.Number)
 	c.wrapped(plaintext.Line(strings.ToUpper(e.Word)+": "+e.Title), len(margin))
 
-	most := mostAlso
-	if c.Verbose {
-		most = len(e.Differences)
+	switch {
+	case c.Verbose:
+		c.also(e, len(e.Differences))
+		c.explainEntry(e)
+		return
+	case e.Impact == changes.NoImpact:
+		return
+	case index < c.layout.examples:
+		c.also(e, mostAlso)
+		c.exampleOfEntry(e)
 	}
+
+	if index < withStacks && len(e.Differences) == 0 {
+		c.stacks(e.Checks[0])
+	}
+}
+
+func (c *console) also(e entry, most int) {
 	for _, sentence := range e.Also(most) {
 		c.out.WriteString(margin)
 		c.wrapped("And: "+plaintext.Line(sentence), len(margin))
 	}
+}
 
-	if c.Verbose {
-		c.explainEntry(e)
-		return
+func (c *console) exampleOfEntry(e entry) {
+	const leastProof = 60
+	start := margin
+	if len(e.Differences) > 0 {
+		start += plaintext.Cut(e.Case(), width-leastProof) + ": "
 	}
-	if e.Impact == changes.NoImpact {
-		return
-	}
+	c.line("%s%s", start, e.Proof(width-len([]rune(start))))
 
-	if e.Number <= mostExamples {
-		start := margin
-		if len(e.Differences) > 0 {
-			start += plaintext.Cut(e.Case(), width-leastProof) + ": "
-		}
-		c.line("%s%s", start, e.Proof(width-len([]rune(start))))
-	}
-	if e.Number <= mostExplained && len(e.Differences) == 0 {
-		c.stacks(e.Checks[0])
-	}
-
-	flags := cmp.Or(e.selection(c.run), "no --select")
-	if e.Fails() && c.run.acceptsByID() {
-		flags += "; id " + e.IDs()[0]
-	}
-	c.out.WriteString(margin + plaintext.Line(e.Extent()+"; "+flags) + "\n")
+	facts := []string{e.Extent()}
 	if e.Decided != "" {
-		c.line("%s%s", margin, e.Decided)
+		facts = append(facts, e.Decided)
 	}
+	if e.Fails() && c.run.acceptsByID() {
+		facts = append(facts, "id "+e.IDs()[0])
+	}
+	c.out.WriteString(margin)
+	c.wrapped(plaintext.Line(strings.Join(facts, "; ")), len(margin))
 }
 
 func (c *console) explainEntry(e entry) {
 	if len(e.Differences) == 0 {
+		if e.Fails() && c.run.acceptsByID() {
+			c.field("id", e.IDs()[0])
+		}
+		if e.Decided != "" {
+			c.field("decided", e.Decided)
+		}
 		c.explain(Problem{Title: e.Title, Checks: e.Checks})
 		return
 	}
 
-	c.field("case", plaintext.Line(e.Case()))
+	c.field("request", plaintext.Line(e.Case()))
 	c.field("found", plaintext.Line(e.Proof(4*width)))
 	c.field("extent", e.Extent())
 	if e.Decided != "" {
@@ -152,7 +129,7 @@ func (c *console) explainEntry(e entry) {
 		c.field("accepted", reason)
 	}
 	c.list("includes", e.Causes(), mostItems)
-	c.list("routes", e.Routes(), mostItems)
+	c.list("endpoints", e.Routes(), mostItems)
 	c.list("checks", idsOf(e.Checks), mostIDs)
 
 	if e.Fails() {

@@ -203,7 +203,7 @@ func TestTheListFollowsTheVerdict(t *testing.T) {
 
 	g := NewWithT(t)
 	g.Expect(gateMarkdown(run)).To(And(
-		HavePrefix("### Failed: 1 change\n\n#### Lost or wrong data\n\n1\\. `GET /a` no longer returns b (1 case of 1 route)"),
+		HavePrefix("### Failed: 1 change\n\n#### Lost or wrong data\n\n1\\. `GET /a` no longer returns b (1 request to 1 endpoint)"),
 		ContainSubstring("\nThe expectations file has 1 accepted change with 2 cases")))
 
 	var page strings.Builder

@@ -80,13 +80,13 @@ func TestChangesAreGroupedAndTheWorstComeFirst(t *testing.T) {
 		lines = append(lines, e.Title+": "+e.Extent())
 	}
 	NewWithT(t).Expect(lines).To(Equal([]string{
-		"GET /open is now allowed in some cases (before: `no token`): 1 case of 1 route",
-		"GET /closed is now forbidden for some callers: 1 case of 1 route",
-		"GET /weight no longer returns weight in some cases: 1 case of 1 route",
-		"GET /publish answers 500 instead of 200 in some cases (`disk is full`): 2 cases of 1 route, and 1 check",
-		"GET /a answers 400 instead of 200 in some cases (`Param is illegal`): 2 cases of 2 routes",
+		"GET /open is now allowed in some cases (before: `no token`): 1 request to 1 endpoint",
+		"GET /closed is now forbidden for some callers: 1 request to 1 endpoint",
+		"GET /weight no longer returns weight in some cases: 1 request to 1 endpoint",
+		"GET /publish answers 500 instead of 200 in some cases (`disk is full`): 2 requests to 1 endpoint, and 1 check",
+		"GET /a answers 400 instead of 200 in some cases (`Param is illegal`): 2 requests to 2 endpoints",
 		"other-answer: 1 check, code wrong-body",
-		"GET /mild answers 400 instead of 500 in some cases (`ip is missing`): 1 case of 1 route",
+		"GET /mild answers 400 instead of 500 in some cases (`ip is missing`): 1 request to 1 endpoint",
 	}))
 }
 
@@ -126,7 +126,13 @@ func TestEachReportHasEveryFailingChangeAsText(t *testing.T) {
 			isMarkup := name == "page" || name == "junit"
 			g.Expect(isMarkup || !strings.Contains(rest, "PASSED\n")).To(BeTrue(), "a line of the server")
 			g.Expect(name != "summary" || len(rest) <= mostMarkdown).To(BeTrue(), "%d bytes", len(rest))
-			for i := range count {
+
+			listed := count
+			if name == "console" {
+				listed = layouts[0].findings
+				g.Expect(rest).To(ContainSubstring("and %d more changes", count-listed))
+			}
+			for i := range listed {
 				_, rest, _ = strings.Cut(rest, fmt.Sprintf("p%03d", i))
 				g.Expect(rest).NotTo(BeEmpty(), "change %d", i)
 			}
@@ -145,7 +151,7 @@ func TestVerdictNamesWhatAnOlderBaselineLacks(t *testing.T) {
 	run := Assemble(log)
 	g.Expect(run.Exit).To(Equal(ExitExpected))
 	g.Expect(run.Statements).To(ContainElement(And(
-		HaveField("Text", HavePrefix("Not compared: 7 new cases and 2 new checks. The baseline is from nacos-tck 0.6.0")),
+		HaveField("Text", HavePrefix("Not compared: 7 new requests and 2 new checks. The baseline is from nacos-tck 0.6.0")),
 		HaveField("Details", ConsistOf(HavePrefix("fails"))))))
 }
 

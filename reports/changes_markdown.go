@@ -2,6 +2,7 @@ package reports
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
@@ -127,4 +128,19 @@ func paragraphs(texts []string) string {
 		b.WriteString(prose(text) + "\n\n")
 	}
 	return b.String()
+}
+
+// gateStatements returns what follows the list. It leaves out the rating for clients, which is no comparison with the baseline.
+func (r *Run) gateStatements() []Statement {
+	return slices.DeleteFunc(r.statements(StatementSummary, StatementWarning), func(s Statement) bool { return s.Topic == topicClients })
+}
+
+// gateNotes returns the results of the repetitions, the share of tested routes, and what stays on the server.
+func (r *Run) gateNotes() (notes []string) {
+	for _, s := range r.Statements {
+		if s.Topic == TopicSweep || s.Topic == topicSuspects {
+			notes = append(notes, s.shortNote())
+		}
+	}
+	return slices.DeleteFunc(append(notes, r.Cleanup.shortNotes()...), func(note string) bool { return note == "" })
 }

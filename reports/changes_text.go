@@ -98,7 +98,7 @@ func (e entry) checkIDs() []string {
 	return append(ids, lists.Filter(idsOf(e.Checks), func(id string) bool { return !slices.Contains(ids, id) })...)
 }
 
-// Extent says how much the entry concerns: "31 cases of 2 routes, and 3 checks".
+// Extent says how much the entry concerns: "31 requests to 2 endpoints, and 3 checks".
 func (e entry) Extent() string {
 	cases := lists.ByFrequency(e.Differences, func(d *changes.Member) string { return d.Case })
 	switch {
@@ -108,7 +108,7 @@ func (e entry) Extent() string {
 		return Number(len(cases), "check")
 	}
 
-	text := Number(len(cases), "case") + " of " + Number(len(e.Routes()), "route")
+	text := Number(len(cases), "request") + " to " + Number(len(e.Routes()), "endpoint")
 	if len(e.Checks) > 0 {
 		text += ", and " + Number(len(e.Checks), "check")
 	}

@@ -1,6 +1,10 @@
 package reports
 
-import "fmt"
+import (
+	"cmp"
+	"fmt"
+	"strings"
+)
 
 // Cleanup is what a run has left on a server that it did not start.
 type Cleanup struct {
@@ -64,4 +68,18 @@ func (c *Cleanup) notes(label string) (sentences []string) {
 		sentences = append(sentences, c.RaftSnapshot)
 	}
 	return sentences
+}
+
+// shortNotes is Notes with one sentence for all data, and without the reasons why it stays.
+func (c *Cleanup) shortNotes() []string {
+	if c == nil || len(c.Expiring) == 0 {
+		return c.Notes()
+	}
+
+	var kinds []string
+	for _, l := range c.Expiring {
+		what := cmp.Or(l.ShortDescription, l.Description)
+		kinds = append(kinds, fmt.Sprintf("%d %s", l.Count, what))
+	}
+	return []string{"Left on the server: up to " + strings.Join(kinds, "; ") + ".", c.RaftSnapshot}
 }

@@ -80,7 +80,7 @@ func TestTableOfClients(t *testing.T) {
 			missing: []Transport{TransportV1},
 			badge:   "passed, 5 of 7 clients work",
 			want: []string{
-				"PASSED", "Clients that work: Java 2.x and later, Go, Python, Rust, C#. Clients that do not work, because the server lacks the",
+				"Clients that work: Java 2.x and later, Go, Python, Rust, C#. Clients that do not work, because the server lacks the",
 				"HTTP API v1: Java 1.x, Node. Not tested: log in.",
 			},
 		},
@@ -137,7 +137,7 @@ func TestTableOfClients(t *testing.T) {
 			results: map[string]Result{"go-listen": failingWith("No event")},
 			known:   officialClients + ".go-listen",
 			badge:   "passed, 6 of 7 clients work",
-			want:    []string{"PASSED", "Go works works works works works known 1 works", "Known 1: No event."},
+			want:    []string{"Go works works works works works known 1 works", "Known 1: No event."},
 		},
 		{
 			name:    "a transport is missing",

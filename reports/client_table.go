@@ -176,7 +176,7 @@ func (c *console) clients() {
 	lines := append([]clientLine{header}, t.Rows...)
 	widths := widthsOf(lines)
 
-	c.line("")
+	c.gap()
 	for _, line := range lines {
 		c.clientLine(line, widths)
 	}

@@ -30,13 +30,16 @@ func (r *Run) counts() string {
 		parts[0] = Number(total.Checks, "check") + " compared"
 	}
 
-	for _, g := range total.groups() {
-		if g == knownFailure {
-			parts = append(parts, r.expectedFailures()...)
-		} else if g != passed {
-			parts = append(parts, fmt.Sprintf("%d %s", total.Counts[g], g))
+	add := func(count int, words group) {
+		if count > 0 {
+			parts = append(parts, fmt.Sprintf("%d %s", count, words))
 		}
 	}
+	add(total.failures(), failing)
+	parts = append(parts, r.expectedFailures()...)
+	add(total.Counts[newerThanFile], newerThanFile)
+	add(total.inconclusive(), undecided)
+
 	if outdated := r.Summary.Expectations[Stale]; outdated > 0 {
 		return strings.Join(parts, ", ") + "; " + Number(outdated, "outdated known failure")
 	}
@@ -67,7 +70,7 @@ func (r *Run) expectedFailures() (parts []string) {
 	if cleared > 0 && r.Kind == ChaosRun && !slices.ContainsFunc(r.Suspects, isClearedByRepetition) {
 		parts = append(parts, fmt.Sprintf("%d cleared by the old build", cleared))
 	} else if cleared > 0 {
-		parts = append(parts, fmt.Sprintf("%d cleared by repetition", cleared))
+		parts = append(parts, fmt.Sprintf("%d flaky", cleared))
 	}
 	if accepted > 0 {
 		parts = append(parts, fmt.Sprintf("%d with an accepted change", accepted))
@@ -135,7 +138,7 @@ func (r *Run) leftOut() string {
 	if len(reasons) == 0 {
 		return ""
 	}
-	return "Checks left out: " + strings.Join(reasons, ", ") + "."
+	return "Skipped checks: " + strings.Join(reasons, ", ") + "."
 }
 
 // notSelected is the reason code of checks that the selection of the user leaves out.

@@ -5,185 +5,125 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
-	"unicode/utf8"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
-const (
-	width  = 119 // the longest line, except for addresses and commands
-	indent = 12  // the column in which the texts of a problem begin
-
-	mostProblems  = 10 // listed on the first screen
-	mostExplained = 3  // of them with details
-	mostItems     = 12 // routes or violations in the details of one
-	mostIDs       = 3  // checks in the details of one
-)
+// screen is the number of lines of a terminal, less two for the command and for the files that it names afterwards.
+const screen = 22
 
 // ConsoleOptions are the options of WriteConsole.
 type ConsoleOptions struct {
 	// Color prints verdicts in ANSI colours.
 	Color bool
-	// Verbose prints all problems with their details and checks, known failures, and the reasons why checks did not run.
+	// Verbose prints all findings with their evidence, time lines, known failures, and the reasons why checks did not run.
 	Verbose bool
 }
 
-// WriteConsole prints the run for people: the outcome, the most important problems, the numbers by area, and then details. Texts of
-// the server are escaped.
+// layout says how much of a run the console shows.
+type layout struct {
+	// findings get their titles. The first of them get an example too, or all their evidence.
+	findings, examples, explained int
+	// details is the length of the list below a statement.
+	details int
+}
+
+// layouts become shorter from row to row. None leaves out a warning, or what the run has not covered, so a run can exceed its screens.
+var layouts = []layout{
+	{findings: 20, examples: 20, explained: 3, details: 3},
+	{findings: 20, examples: 20, explained: 1, details: 3},
+	{findings: 20, examples: 20, details: 3},
+	{findings: 20, examples: 8, details: 1},
+	{findings: 20, examples: 5, details: 1},
+	{findings: 20, examples: 3},
+	{findings: 10, examples: 3},
+	{findings: 10, examples: 1},
+	{findings: 7, examples: 1},
+	{findings: 5, examples: 1},
+}
+
+type console struct {
+	ConsoleOptions
+	run    *Run
+	layout layout
+	// A run with a baseline has changes, and any other run has problems.
+	problems []Problem
+	changes  []entry
+	out      strings.Builder
+}
+
+// WriteConsole prints a run of any kind for people: the verdict in one line, the findings with the worst first, what the run has not
+// covered, and what to do next. Without Verbose, it takes the first layout in which a passed run fits one screen, or any other run two.
+// Texts of the server are escaped.
 func WriteConsole(w io.Writer, run *Run, o ConsoleOptions) error {
-	if run.hasShortUpgradeReport() && !o.Verbose {
-		run = run.onOneScreen()
+	if run.isRealUpgrade() && run.Exit != ExitExpected { // nobody can repeat that run with --verbose
+		o.Verbose = true
 	}
 
-	c := &console{run: run, ConsoleOptions: o}
-	problems := run.Problems()
-	c.heading()
-	isShort := c.isShort(problems)
-	if run.Baseline != nil {
-		problems = nil // the list of changes has them
+	c := &console{ConsoleOptions: o, run: run, changes: run.changes()}
+	if run.Baseline == nil {
+		c.problems = run.Problems()
 	}
 
-	switch {
-	case isShort:
-		c.passed()
-	case run.Baseline != nil && !o.Verbose:
-		c.gate()
-	default:
-		c.whole(problems)
+	room := 2 * screen
+	if run.Exit == ExitExpected {
+		room = screen
 	}
-	c.ending(problems)
+
+	for _, l := range layouts {
+		c.layout = l
+		c.out.Reset()
+		c.result()
+		if c.Verbose || strings.Count(c.out.String(), "\n") <= room {
+			break
+		}
+	}
 
 	_, err := io.WriteString(w, plaintext.WithoutCommands(c.out.String()))
 	return err
 }
 
-func (c *console) whole(problems []Problem) {
-	if c.run.Upgrade != nil {
-		c.upgrade(problems)
-	} else {
-		c.conclusion()
-		c.headlines(problems)
-	}
-	c.overviews()
-	c.changes()
-	c.areas()
-	c.details(problems)
-	c.knownDefects()
-	c.section("Known failures:", c.excused(knownFailure, expectationReason))
-	c.section("Newer than the expectations file:", c.excused(newerThanFile, CheckResult.Cause))
+func (c *console) result() {
+	c.heading()
+	c.verdict()
+	c.summary()
+	c.gap()
+
+	c.listProblems()
+	c.listChanges()
+	c.gap()
+
+	c.statements(c.warnings())
+	c.coverage()
 	if c.Verbose {
-		c.section("Not tested:", c.notTested())
-		c.legend()
+		c.background()
+	} else {
+		c.shortNotes()
 	}
-	c.notes()
+	c.gap()
+
+	c.nextSteps()
+	c.ending()
 }
 
-type console struct {
-	ConsoleOptions
-	run *Run
-	out strings.Builder
-}
-
-// line writes one line and cuts it at the width.
-func (c *console) line(format string, args ...any) { c.lineFrom(0, format, args...) }
-
-// lineFrom writes the rest of a line, from a column on.
-func (c *console) lineFrom(column int, format string, args ...any) {
-	c.out.WriteString(plaintext.Cut(plaintext.Line(fmt.Sprintf(format, args...)), width-column))
-	c.out.WriteByte('\n')
-}
-
-// wrapped writes a text on several lines if necessary. It does not break words, so that addresses can be copied.
-func (c *console) wrapped(text string, column int) { c.wrappedUpTo(mostLines, text, column) }
-
-func (c *console) wrappedUpTo(lines int, text string, column int) {
-	for i, line := range wrap(plaintext.Escape(text), width-column, lines) {
-		if i > 0 {
-			fmt.Fprintf(&c.out, "%*s", column, "")
-		}
-		c.out.WriteString(line + "\n")
-	}
-}
-
-// field writes a labelled text, indented under its label.
-func (c *console) field(label, text string) {
-	fmt.Fprintf(&c.out, "  %-*s", indent-2, label)
-	c.wrapped(text, indent)
-}
-
-// section writes a title and lines, or nothing when there are no lines.
-func (c *console) section(title string, lines []string) {
-	if len(lines) == 0 {
-		return
-	}
-	c.line("%s", title)
-	for _, line := range lines {
-		c.line("  %s", line)
-	}
-	c.line("")
-}
+// isWithin reports whether the item with an index is among the first ones that the layout allows.
+func (c *console) isWithin(index, most int) bool { return c.Verbose || index < most }
 
 func (c *console) heading() {
 	r := c.run
 	parts := []string{r.Tool.Title(), r.Target.title(), "line " + r.Line}
-	for _, port := range sortedKeys(r.Target.Addresses) {
-		parts = append(parts, port+" "+r.Target.Addresses[port])
+	if c.Verbose {
+		for _, port := range sortedKeys(r.Target.Addresses) {
+			parts = append(parts, port+" "+r.Target.Addresses[port])
+		}
 	}
+
 	c.line("%s", strings.Join(parts, " · "))
 	c.line("")
-}
-
-func (c *console) conclusion() {
-	c.verdict()
-	c.clients()
-	c.statements(c.run.statements(StatementSummary))
-	c.counts()
-	c.statements(c.run.statements(StatementWarning))
-	c.line("")
-}
-
-func (c *console) verdict() {
-	c.out.WriteString(c.paint(strings.ToUpper(c.run.Conclusion()), conclusionColors[c.run.Exit]) + "\n")
-}
-
-// counts prints the numbers of the checks, and what limits their worth.
-func (c *console) counts() {
-	if c.run.Upgrade == nil || c.run.Summary.Ran() > 0 {
-		c.wrapped(c.run.counts(), 0)
-	}
-	for _, doubt := range c.run.doubts() {
-		c.wrapped(doubt, 0)
-	}
-}
-
-func (c *console) statements(all []Statement) {
-	for _, s := range all {
-		c.wrapped(s.Text, 0)
-		details := s.attached()
-		if more := len(s.MoreDetails()); more > 0 && !c.Verbose {
-			details = slices.Concat(s.FirstDetails(), []string{fmt.Sprintf("and %d more, which --verbose and %s list", more, HTMLFile)})
-		}
-		if len(s.ShortDetails) > 0 && !c.Verbose {
-			details = slices.Concat(s.ShortDetails, []string{fmt.Sprintf("--verbose and %s name them", HTMLFile)})
-		}
-		c.bullets(details)
-	}
-}
-
-func (c *console) bullets(items []string) {
-	for _, item := range items {
-		c.out.WriteString("  - ")
-		c.wrappedUpTo(mostLinesOfItem, item, len("  - "))
-	}
-}
-
-func (c *console) knownDefects() {
-	if defects := c.run.knownDefects(); len(defects) > 0 {
-		c.line("%s:", knownDefectsTitle)
-		c.bullets(defects)
-		c.line("")
-	}
 }
 
 // conclusionColors have the colours of verdicts.
@@ -192,104 +132,118 @@ var conclusionColors = map[int]Verdict{
 	ExitInconclusive: Inconclusive, ExitStale: Inconclusive, ExitUsage: Inconclusive, ExitInterrupted: Inconclusive,
 }
 
-// areas prints a table of the areas in which checks ran, with a bar for each, and the sum.
-func (c *console) areas() {
-	rows := c.run.tallies()
-	total := c.run.total()
-	if len(rows) > 1 {
-		longest := 0
-		for _, row := range append(rows, total) {
-			longest = max(longest, len(c.run.Kind.areaName()), utf8.RuneCountInString(plaintext.Line(row.Name)))
-		}
-		header := fmt.Sprintf("%-*s  checks", longest, c.run.Kind.areaName())
-		for _, g := range total.groups() {
-			header += "  " + string(g)
-		}
-		c.line("%s", header)
-		for _, row := range append(rows, total) {
-			fmt.Fprintf(&c.out, "%-*s  %6d", longest, plaintext.Line(row.Name), row.Checks)
-			for _, g := range total.groups() {
-				fmt.Fprintf(&c.out, "  %*s", len(g), cmp.Or(row.shown(g), "."))
-			}
-			c.out.WriteString("  " + c.bar(row) + "\n")
-		}
+// verdict prints a line such as "FAILED: 2 findings; 17 of 20 checks passed, 3 failed".
+func (c *console) verdict() {
+	r := c.run
+	var parts []string
+	switch {
+	case len(c.problems) > 0:
+		parts = append(parts, Number(len(c.problems), "finding"))
+	case r.Baseline != nil && (r.Exit == ExitExpected || slices.ContainsFunc(c.changes, entry.Fails)):
+		parts = append(parts, r.countChanges()) // a run without a verdict must not say that nothing has changed
 	}
-	leftOut := c.run.leftOut()
-	if leftOut != "" {
-		c.wrapped(leftOut, 0)
+	if r.Upgrade == nil || r.Summary.Ran() > 0 {
+		parts = append(parts, r.counts())
 	}
-	if len(rows) > 1 || leftOut != "" {
-		c.line("")
+
+	word := strings.ToUpper(r.Conclusion())
+	c.out.WriteString(c.paint(word, conclusionColors[r.Exit]))
+	if len(parts) > 0 {
+		c.out.WriteString(": ")
 	}
+	c.wrapped(strings.Join(parts, "; "), len(word+": "))
 }
 
-// bar draws the shares of a tally. Each group has its own sign, for output without colours, and at least one.
-func (c *console) bar(t tally) string {
-	const length = 20
-	groups := t.groups()
-	var bar strings.Builder
-	drawn, sum := 0, 0
-	for i, g := range groups {
-		sum += t.Counts[g]
-		end := min(max(length*sum/t.Checks, drawn+1), length-(len(groups)-1-i))
-		bar.WriteString(c.paint(strings.Repeat(looks[g].sign, end-drawn), looks[g].color))
-		drawn = end
+// summary prints the result in the user's terms, and what makes the whole run doubtful.
+func (c *console) summary() {
+	r := c.run
+	c.statements(r.about(TopicUpgrade))
+	if r.Upgrade != nil {
+		c.wrapped(r.occasion(), 0)
 	}
-	return bar.String()
+	if r.Upgrade != nil && r.Upgrade.Shown != "" {
+		c.wrapped("Shown: "+r.Upgrade.Shown, 0)
+	}
+
+	c.paragraphs(r.doubts()...)
+	c.paragraphs(r.outcomesOfScenarios())
+	c.clients()
+	c.statements(slices.DeleteFunc(without(r.statements(StatementSummary), TopicUpgrade), Statement.isAboutCoverage))
 }
 
-// knownFailures returns the failures that the expectations explain.
-// excused lists the checks of a group whose failures do not fail the run.
-func (c *console) excused(g group, reason func(CheckResult) string) []string {
-	var lines []string
-	for _, check := range c.run.Checks {
-		if c.Verbose && groupOf(check) == g {
-			lines = append(lines, fmt.Sprintf("%s  %s: %s", check.ID, check.Verdict, reason(check)))
+// outcomesOfScenarios names the scenarios of a chaos run by their outcome. It is empty for fewer than two.
+func (r *Run) outcomesOfScenarios() string {
+	scenarios := r.tallies()
+	if r.Kind != ChaosRun || len(scenarios) < 2 {
+		return ""
+	}
+
+	names := map[group][]string{}
+	for _, t := range scenarios {
+		outcome := passed
+		if t.failures() > 0 {
+			outcome = failing
+		} else if t.inconclusive() > 0 {
+			outcome = undecided
+		}
+		names[outcome] = append(names[outcome], plaintext.Line(t.Name))
+	}
+
+	var parts []string
+	for _, outcome := range []group{failing, undecided, passed} {
+		if len(names[outcome]) > 0 {
+			parts = append(parts, string(outcome)+": "+strings.Join(names[outcome], ", "))
 		}
 	}
-	return lines
+	return "Scenarios " + strings.Join(parts, "; ") + "."
 }
 
-// notTested counts the checks without a result for the server by reason.
-func (c *console) notTested() []string {
-	counts := map[string]int{}
-	for _, check := range c.run.Checks {
-		if groupOf(check) == "" {
-			counts[fmt.Sprintf("%s: %s", check.label(), check.Reason)]++
+// nextSteps never breaks or cuts a command, so that it can be copied.
+func (c *console) nextSteps() {
+	steps := c.steps()
+	if len(steps) == 0 {
+		return
+	}
+
+	c.line("What to do next:")
+	for i, step := range steps {
+		start := "  "
+		if len(steps) > 1 {
+			start += strconv.Itoa(i+1) + ". "
 		}
-	}
-	var lines []string
-	for _, reason := range sortedKeys(counts) {
-		lines = append(lines, fmt.Sprintf("%3d %s", counts[reason], reason))
-	}
-	return lines
-}
+		c.out.WriteString(start)
+		c.wrapped(step.Text, len(start))
 
-// legend explains the verdicts that occur.
-func (c *console) legend() {
-	for _, v := range c.run.occurring() {
-		c.line("%-13s %s", v, c.run.Kind.Meaning(v))
+		if step.Command != "" {
+			c.out.WriteString(strings.Repeat(" ", len(start)+2) + plaintext.Line(step.Command) + "\n")
+		}
 	}
 	c.line("")
 }
 
-// notes says how the run was made.
-func (c *console) notes() {
-	for _, note := range c.run.notes() {
-		c.wrapped(note, 0)
+func (c *console) steps() []NextStep {
+	r := c.run
+	switch {
+	case r.Upgrade != nil:
+		return r.Upgrade.Next
+	case len(c.changes) > 0 && c.changes[0].Impact != changes.NoImpact:
+		return []NextStep{{Text: "Repeat change 1 on its own:", Command: c.changes[0].Again(r)}}
+	case len(c.problems) > 0:
+		command := cmp.Or(r.Reproduction, runAgain(r, c.problems[0].Checks[0]))
+		return []NextStep{{Text: "Repeat finding 1 on its own:", Command: command}}
 	}
-	c.statements(c.run.statements(StatementNote))
+	return nil
 }
 
-func (c *console) ending(problems []Problem) {
-	if !c.Verbose && len(problems) > mostExplained {
-		c.line("Details of all findings: --verbose, or %s in the directory of --out", HTMLFile)
+// ending has the verdict again, because a terminal shows only the end of a long text.
+func (c *console) ending() {
+	r := c.run
+	took := Duration(time.Duration(r.Summary.Seconds * float64(time.Second)))
+	text := fmt.Sprintf("%s after %s, exit code %d", capitalize(r.Conclusion()), took, r.Exit)
+
+	if c.Verbose {
+		c.wrapped(text+": "+ExitMeaning(r.Exit)+". The result is at the top of this report.", 0)
+	} else {
+		c.wrapped(text+". All details: --verbose, or "+HTMLFile+" in the directory of --out", 0)
 	}
-	if c.run.hasShortUpgradeReport() && !c.Verbose {
-		c.line("Time line, steps and details: --verbose, or %s in the directory of --out", HTMLFile)
-	}
-	if c.run.Upgrade != nil && (c.Verbose || !c.run.isPassedUpgrade()) { // a terminal shows only the end
-		c.line("The result and what to do next are at the top of this report.")
-	}
-	c.line("%s after %.1f s, exit %d: %s", capitalize(c.run.Conclusion()), c.run.Summary.Seconds, c.run.Exit, ExitMeaning(c.run.Exit))
 }

@@ -9,24 +9,50 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
-// headlines lists what is wrong, the most important first.
-func (c *console) headlines(problems []Problem) {
-	listed := problems
-	if !c.Verbose {
-		listed = problems[:min(mostProblems, len(problems))]
-	}
-	for i, p := range listed {
+const (
+	mostItems = 12 // endpoints or violations in the evidence of a finding
+	mostIDs   = 3  // checks in the evidence of a finding
+
+	// withStacks is the number of findings whose stacks every layout has.
+	withStacks = 3
+)
+
+// listProblems prints what is wrong, the most important first.
+func (c *console) listProblems() {
+	for i, p := range c.problems {
+		if !c.isWithin(i, c.layout.findings) {
+			c.line("%sand %s", margin, Number(len(c.problems)-i, "more finding"))
+			return
+		}
+
 		c.headline(i+1, p)
+		if c.isWithin(i, c.layout.explained) {
+			c.explain(p)
+			continue
+		}
+
+		if i < c.layout.examples {
+			c.example(p)
+		}
+		if i < withStacks {
+			c.stacks(p.Checks[0])
+		}
 	}
-	checks := 0
-	for _, p := range problems[len(listed):] {
-		checks += len(p.Checks)
+}
+
+// example prints what was found, and how the repetitions have decided.
+func (c *console) example(p Problem) {
+	const mostLines = 3
+	check := p.Checks[0]
+	if form := p.refusedForm(); form != nil {
+		c.line("%s%s", margin, form.Refused.Answer)
+	} else if proof := check.proof(); proof != "" && proof != p.Title {
+		c.out.WriteString(margin)
+		c.wrappedUpTo(mostLines, proof, len(margin))
 	}
-	if checks > 0 {
-		c.line("    and %s with %s", Number(len(problems)-len(listed), "more finding"), Number(checks, "check"))
-	}
-	if len(problems) > 0 {
-		c.line("")
+
+	if decided := check.Expectation.Decided; decided != "" {
+		c.line("%s%s", margin, decided)
 	}
 }
 
@@ -41,16 +67,6 @@ func (c *console) headline(at int, p Problem) {
 		title += " (" + p.extent() + ")"
 	}
 	c.wrapped(title, utf8.RuneCountInString(before+word+after))
-}
-
-// details explains the most important problems.
-func (c *console) details(problems []Problem) {
-	for i, p := range problems {
-		if c.Verbose || i < mostExplained {
-			c.headline(i+1, p)
-			c.explain(p)
-		}
-	}
 }
 
 // explain prints the details of a problem.
@@ -68,7 +84,7 @@ func (c *console) explain(p Problem) {
 	own, blocked := p.split()
 	c.list("checks", idsOf(own), mostIDs)
 	c.list("blocks", idsOf(blocked), mostIDs)
-	if again := runAgain(c.run, check); again != "" {
+	if again := runAgain(c.run, check); again != "" && c.Verbose {
 		fmt.Fprintf(&c.out, "  %-*s%s\n", indent-2, "again", again)
 	}
 	c.line("")
@@ -110,7 +126,7 @@ func (c *console) items(p Problem) {
 
 	label := "includes"
 	if first := p.Checks[0]; first.deviates() && first.Deviation.Kind.IsCause() {
-		label = "routes"
+		label = "endpoints"
 	}
 	c.list(label, p.items(), mostItems)
 }
@@ -159,10 +175,15 @@ func (c CheckResult) codeSuffix() string {
 	return ", code " + c.codes()
 }
 
-// findingWord is the outcome of a problem with this first check. What blocks checks is a failure of the server.
+// findingWord is the outcome of a problem with this first check. All verdicts that blame the server are one word for people.
 func findingWord(check CheckResult) string {
-	if check.Blocked {
+	switch {
+	case check.Expectation.Status == Stale:
+		return outcomeWord(check)
+	case check.Blocked, failed(check.Verdict):
 		return "FAIL"
+	case check.Verdict == HarnessError:
+		return "INCONCLUSIVE"
 	}
 	return outcomeWord(check)
 }

@@ -32,8 +32,6 @@ type kindInfo struct {
 	ratesClients bool
 	// testsClient is true if the target is a client and not a server.
 	testsClient bool
-	// isShortIfPassed is true if the console shows a passed run in the form of console.passed.
-	isShortIfPassed bool
 	// leadsWithVerdict is true if the page begins with the verdict, and marks no excused check as a failure.
 	leadsWithVerdict bool
 }
@@ -41,13 +39,13 @@ type kindInfo struct {
 var runKinds = []kindInfo{
 	{
 		kind: ConformanceRun, command: "conformance", title: "Conformance", areaName: "area",
-		showsUntestedAreas: true, ratesClients: true, isShortIfPassed: true,
+		showsUntestedAreas: true, ratesClients: true,
 	},
-	{kind: ChaosRun, command: "chaos", title: "Chaos run", areaName: "scenario", isShortIfPassed: true, leadsWithVerdict: true},
+	{kind: ChaosRun, command: "chaos", title: "Chaos run", areaName: "scenario", leadsWithVerdict: true},
 	{kind: UpgradeRun, command: "upgrade", title: "Upgrade", areaName: "scenario"},
-	{kind: ExploreRun, command: "conformance explore", title: "Exploration", areaName: "area", isShortIfPassed: true},
-	{kind: ClientRun, command: "client", title: "Conformance", areaName: "area", testsClient: true, isShortIfPassed: true},
-	{kind: WatchRun, command: "client watch", title: "Application", areaName: "area", testsClient: true, isShortIfPassed: true},
+	{kind: ExploreRun, command: "conformance explore", title: "Exploration", areaName: "area"},
+	{kind: ClientRun, command: "client", title: "Conformance", areaName: "area", testsClient: true},
+	{kind: WatchRun, command: "client watch", title: "Application", areaName: "area", testsClient: true},
 }
 
 // RunKinds returns all kinds.

@@ -8,6 +8,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
+// mostProblems is the number of findings that a summary lists.
+const mostProblems = 10
+
 // mostMarkdown is the size of a summary in bytes. Comments on GitHub have at most 65,536 characters, summaries of jobs 1 MiB.
 const mostMarkdown = 60_000
 

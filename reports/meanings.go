@@ -41,7 +41,7 @@ func ExitMeaning(code int) string { return exitMeanings[code] }
 
 var exitMeanings = map[int]string{
 	ExitExpected:     "at least one check ran, and each failure is known or accepted",
-	ExitFailed:       "a check failed that is no known failure, or the clean-up failed",
+	ExitFailed:       "there is a new failure, or the clean-up failed",
 	ExitInconclusive: "there is no new failure, but some checks could not be decided",
 	ExitStale:        "a known failure is gone, or matches no check",
 	ExitUsage:        "wrong usage, or no check could run",

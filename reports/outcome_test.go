@@ -121,7 +121,7 @@ func shown(terminal bool) string {
 
 func TestProgressInPlainLines(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		NewWithT(t).Expect(shown(false)).To(Equal(`1 of 3 checks on the recordings of 2 scenarios, about 36 s
+		NewWithT(t).Expect(shown(false)).To(Equal(`running 1 check in 2 scenarios, about 36 s
 not run: 1, does not fit into the budget of 40 s
  10s  2 running, 0 of 2 done, about 26s left, next in 26s: a.long
  20s  1 running, 1 of 2 done, about 16s left, next in 16s: a.long
@@ -139,7 +139,7 @@ func TestProgressCountsCases(t *testing.T) {
 		time.Sleep(11 * time.Second)
 		p.RunEnded()
 
-		NewWithT(t).Expect(b.String()).To(HaveSuffix(" 10s  1 running, 0 of 1 done, 70 of 900 attempts, about 4m50s left\n"))
+		NewWithT(t).Expect(b.String()).To(HaveSuffix(" 10s  1 running, 0 of 1 done, 70 of 900 requests, about 4m50s left\n"))
 	})
 }
 

@@ -3,7 +3,6 @@ package reports
 import (
 	"bytes"
 	"fmt"
-	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -11,24 +10,12 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
-// overviews prints a line for each overview, and the whole of the only one or of one with a violation.
 func (c *console) overviews() {
-	timelines := slices.DeleteFunc(slices.Clone(c.run.Timelines), func(t TimelineResult) bool { return t.Overview == nil })
-	violated := slices.IndexFunc(timelines, func(t TimelineResult) bool { return t.Overview.Violation > 0 })
-	if problems := c.run.Problems(); len(problems) > 0 {
-		// The details of the first finding quote that scenario.
-		isQuoted := func(t TimelineResult) bool { return t.Area == problems[0].Checks[0].Area && t.Overview.Violation > 0 }
-		violated = max(violated, slices.IndexFunc(timelines, isQuoted))
-	}
-	summaries := Table{Title: "What clients saw (--verbose prints all time lines)"}
-	for i, t := range timelines {
-		if c.Verbose || len(timelines) == 1 || i == violated {
+	for _, t := range c.run.Timelines {
+		if t.Overview != nil {
 			c.overview(t)
-		} else {
-			summaries.Rows = append(summaries.Rows, []string{t.Area, t.Overview.Summary})
 		}
 	}
-	c.table(summaries)
 }
 
 func (c *console) overview(t TimelineResult) {
@@ -92,17 +79,12 @@ func (c *console) lanes(o *Overview) {
 }
 
 func (c *console) table(t Table) {
-	const mostRows = 25
 	if len(t.Rows) == 0 {
 		return
 	}
 	var text strings.Builder
 	w := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
-	for i, row := range append([][]string{t.Columns}, t.Rows...) {
-		if i > mostRows && !c.Verbose {
-			fmt.Fprintf(w, "and %d more: --verbose\n", len(t.Rows)-mostRows)
-			break
-		}
+	for _, row := range append([][]string{t.Columns}, t.Rows...) {
 		cells := make([]string, len(row))
 		for at, cell := range row {
 			cells[at] = plaintext.Line(cell)

@@ -24,7 +24,7 @@ func chaosRun(text string) *reports.Run {
 
 func TestOverviewAsText(t *testing.T) {
 	var text strings.Builder
-	reports.WriteConsole(&text, chaosRun("node 0"), reports.ConsoleOptions{})
+	reports.WriteConsole(&text, chaosRun("node 0"), reports.ConsoleOptions{Verbose: true})
 	const expected = `
   faults                         ====================............................................................
   node 0                         ..........ooooooooooooooooooooooooooooooXXXXXXXXXX..............................
@@ -34,7 +34,7 @@ func TestOverviewAsText(t *testing.T) {
 	if !strings.Contains(text.String(), expected) {
 		t.Errorf("expected%s\nfound\n%s", expected, &text)
 	}
-	reports.WriteConsole(&text, chaosRun(hostile), reports.ConsoleOptions{})
+	reports.WriteConsole(&text, chaosRun(hostile), reports.ConsoleOptions{Verbose: true})
 	if strings.ContainsAny(text.String(), "\x1b\x00\u202e") || strings.Contains(text.String(), "\n::") {
 		t.Errorf("expected escaped texts, found %q", &text)
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/lists"
+	"github.com/nacos-tck/nacos-tck/reports/changes"
 )
 
 // Problem is a group of checks with unexpected results: the failures of one requirement, or checks that probably have one cause.
@@ -84,8 +85,8 @@ func causes(checks []CheckResult) []cause {
 
 // Problems groups the checks with unexpected results. Failures come before results that are outdated or inconclusive. A refused
 // form of requests leads, because its finding says exactly what to change. Then the
-// problem comes first that breaks the most official clients, and the most of their tasks. After that, the problem comes first whose
-// repair would gain the most checks, and of two equal problems the one with the more important requirement.
+// problem comes first that breaks the most official clients, and the most of their tasks. Then the worse damage decides. After that,
+// the problem comes first whose repair would gain the most checks, and of two equal problems the one with the more important requirement.
 func (r *Run) Problems() []Problem {
 	checks := slices.DeleteFunc(slices.Clone(r.Checks), func(c CheckResult) bool { return c.Expectation.Status == Expected })
 	var ofSignatures []Problem
@@ -116,6 +117,7 @@ func (r *Run) Problems() []Problem {
 			lists.FalseFirst(!failed(a.Checks[0].Verdict), !failed(b.Checks[0].Verdict)),
 			lists.FalseFirst(a.refusedForm() == nil, b.refusedForm() == nil),
 			compareHarm(b, a),
+			cmp.Compare(a.rankOfDamage(), b.rankOfDamage()),
 			cmp.Compare(len(b.Checks), len(a.Checks)),
 			cmp.Compare(importance(a.Checks[0]), importance(b.Checks[0])))
 	})
@@ -131,6 +133,17 @@ func (r *Run) importance() func(CheckResult) int {
 	return func(c CheckResult) int {
 		return 3*slices.Index([]Level{Must, Should, May}, c.Level) + tiers[c.Requirement]
 	}
+}
+
+// rankOfDamage puts open access first. Among the problems of a chaos run, lost data comes before stale data and failed requests.
+func (p Problem) rankOfDamage() int {
+	switch {
+	case p.Checks[0].impact() == changes.AccessAllowed:
+		return -1
+	case len(p.Sightings) > 0:
+		return p.Sightings[0].Violation.Signature.rankOfWrong()
+	}
+	return slices.Index(WrongWords, WrongMissing) // without a signature, nothing shows that the damage is milder
 }
 
 // found is the first line of what was found instead of the expected result.

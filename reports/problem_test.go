@@ -48,7 +48,7 @@ func TestBlockedChecksAreCountedBelowTheirCause(t *testing.T) {
 
 	var console strings.Builder
 	g.Expect(reports.WriteConsole(&console, run, reports.ConsoleOptions{})).To(Succeed())
-	g.Expect(console.String()).To(ContainSubstring("2 failed, 6 blocked, 1 not examined"))
+	g.Expect(console.String()).To(ContainSubstring("FAILED: 4 findings; 0 of 9 checks passed, 9 failed"))
 	g.Expect(console.String()).To(ContainSubstring("Registrations answer `done` in place of `ok` (1 check, blocks 2 more)"))
 	for _, file := range []string{"report.html", "summary.md", "annotations.txt"} {
 		g.Expect(rendered(t, file, blockedLog())).To(ContainSubstring("blocks 4 checks"), file)

@@ -41,7 +41,7 @@ func (p Problem) title() string {
 	case !first.deviates():
 		return first.title()
 	case first.Deviation.Kind == MissingRoute:
-		return "The server lacks " + listOr(p.routes(), "routes")
+		return "The server lacks " + listOr(p.routes(), "endpoints")
 	case isShared, first.isOfClient():
 		common := *first.Deviation
 		common.Subject = p.subject()

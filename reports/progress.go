@@ -81,8 +81,7 @@ func (p *Progress) RunStarted(plan Plan) {
 			chosen++
 		}
 	}
-	fmt.Fprintf(p.out, "%d of %d checks on the recordings of %s, about %s\n",
-		chosen, len(plan.Checks), Number(len(plan.Timelines), "scenario"), Duration(plan.Lasts))
+	fmt.Fprintf(p.out, "running %s in %s, about %s\n", Number(chosen, "check"), Number(len(plan.Timelines), "scenario"), Duration(plan.Lasts))
 	p.notInBudget()
 	p.joined.Go(p.show)
 }
@@ -169,7 +168,7 @@ func (p *Progress) line(now time.Time) string {
 	elapsed := now.Sub(p.start)
 	text := fmt.Sprintf("%3.0fs  %d running, %d of %d done", elapsed.Seconds(), len(p.running), p.ended, len(p.plan.Timelines))
 	if p.allCases > 0 {
-		text += fmt.Sprintf(", %d of %d attempts", p.sentCases, p.allCases)
+		text += fmt.Sprintf(", %d of %d requests", p.sentCases, p.allCases)
 	}
 
 	left := p.end.Sub(now)

@@ -159,7 +159,7 @@ func (c *console) explainForm(p Problem) {
 
 	show("refused", form.Refused)
 	show("accepted", form.Accepted)
-	c.list("routes", form.Routes, mostItems)
+	c.list("endpoints", form.Routes, mostItems)
 	if senders := p.senders(); senders != "" {
 		c.field("sent by", senders)
 	}

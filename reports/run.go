@@ -24,6 +24,8 @@ type Run struct {
 	Selection Selection `json:"selection"`
 	// Command repeats the run when a selection is added to it.
 	Command string `json:"command"`
+	// Reproduction repeats the first finding with fewer steps than its check has. Only the console shows it, and it can be empty.
+	Reproduction string `json:"-"`
 	// CommandEnd follows the selection.
 	CommandEnd  string      `json:"commandEnd,omitempty"`
 	Environment Environment `json:"environment"`

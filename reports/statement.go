@@ -117,6 +117,9 @@ const (
 // TopicNotCovered is the topic of the summary that says what a run has not written or read. Reports show it directly after the verdict.
 const TopicNotCovered = "not-covered"
 
+// TopicReproductions is the topic of the warning with a command for each finding of a chaos run.
+const TopicReproductions = "reproductions"
+
 // TopicKnownDefects is the topic of the statement that lists the known defects of the tested release.
 const TopicKnownDefects = "known-defects"
 

@@ -21,7 +21,7 @@ func TestLongWarningsLeaveRoomForTheFindings(t *testing.T) {
 	g.Expect(reports.WriteConsole(&short, run, reports.ConsoleOptions{})).To(Succeed())
 	g.Expect(reports.WriteConsole(&verbose, run, reports.ConsoleOptions{Verbose: true})).To(Succeed())
 	g.Expect(reports.WriteHTML(&page, run)).To(Succeed())
-	g.Expect(short.String()).To(And(ContainSubstring("Defect 5."), ContainSubstring("and 25 more"), Not(ContainSubstring("Defect 6."))))
+	g.Expect(short.String()).To(And(ContainSubstring("Defect 3."), ContainSubstring("and 27 more"), Not(ContainSubstring("Defect 4."))))
 	g.Expect(verbose.String()).To(ContainSubstring("Defect 30."))
 	g.Expect(page.String()).To(MatchRegexp(`Defect 5\..*<summary>25 more</summary>.*Defect 30\.`))
 }
@@ -30,21 +30,21 @@ func TestALongStepOfARunbookIsPrintedWhole(t *testing.T) {
 	step := "CREATE TABLE a (" + strings.Repeat("name varchar(255) NOT NULL, ", 100) + "PRIMARY KEY (id));"
 	g, run := NewWithT(t), &reports.Run{Statements: []reports.Statement{{Kind: reports.StatementNote, Text: "Runbook.", Details: []string{step}}}}
 	var console bytes.Buffer
-	g.Expect(reports.WriteConsole(&console, run, reports.ConsoleOptions{})).To(Succeed())
+	g.Expect(reports.WriteConsole(&console, run, reports.ConsoleOptions{Verbose: true})).To(Succeed())
 	g.Expect(strings.Join(strings.Fields(console.String()), " ")).To(ContainSubstring(step))
 }
 
 func TestOnlyTheVerboseConsoleNamesTheRoutesThatWereNotSwept(t *testing.T) {
 	g := NewWithT(t)
 	note := reports.Statement{Topic: reports.TopicSweep, Kind: reports.StatementNote, Details: []string{"2 routes: no login (GET /a, GET /b)"}}
-	note.ShortDetails = []string{"2 routes: no login"}
+	note.ShortText = "1 of 3 routes was tested."
 	run := &reports.Run{Statements: []reports.Statement{note}}
 
 	var short, verbose bytes.Buffer
 	g.Expect(reports.WriteConsole(&short, run, reports.ConsoleOptions{})).To(Succeed())
 	g.Expect(reports.WriteConsole(&verbose, run, reports.ConsoleOptions{Verbose: true})).To(Succeed())
 
-	g.Expect(short.String()).To(And(ContainSubstring("2 routes: no login"), Not(ContainSubstring("GET /a"))))
+	g.Expect(short.String()).To(And(ContainSubstring("1 of 3 routes"), Not(ContainSubstring("GET /a"))))
 	g.Expect(verbose.String()).To(ContainSubstring("GET /a, GET /b"))
 }
 
@@ -67,8 +67,22 @@ func TestAPassedRunFitsOneScreen(t *testing.T) {
 	g.Expect(reports.WriteConsole(&verbose, run, reports.ConsoleOptions{Verbose: true})).To(Succeed())
 
 	g.Expect(strings.Count(short.String(), "\n")).To(BeNumerically("<=", 24), short.String())
-	for _, text := range []string{"PASSED", "30 known", "settings differ", "Checks left out", "1 route.", "not be run", "one node", "--verbose"} {
+	for _, text := range []string{"PASSED", "30 known", "settings differ", "Skipped checks", "1 route.", "not be run", "one node", "--verbose"} {
 		g.Expect(short.String()).To(ContainSubstring(text))
 	}
 	g.Expect(strings.Count(verbose.String(), "a detail")).To(Equal(5 * 30))
+}
+
+func TestAFailedRunFitsTwoScreens(t *testing.T) {
+	g := NewWithT(t)
+	log := &reports.Log{End: &reports.End{}}
+	for i := range 60 {
+		add(log, "a", reports.Must, reports.Result{Check: fmt.Sprintf("a.r%d.v1", i), Verdict: reports.Fail, Reason: strings.Repeat("wrong ", 100)})
+	}
+	add(log, "auth", reports.Must, reports.Result{Check: "auth.open.v1", Verdict: reports.Fail, Deviation: &reports.Deviation{Kind: reports.Accepted}})
+	add(log, "a", reports.Must, reports.Result{Check: "a.slow.v1", Verdict: reports.NotRun, Code: "slow"})
+
+	text := rendered(t, "console.txt", log)
+	g.Expect(strings.Count(text, "\n")).To(BeNumerically("<=", 48), text)
+	g.Expect(text).To(MatchRegexp(`(?s)FAILED: 61 findings.*more findings.*1 without --all.*What to do next.*--select auth.open.v1\n`))
 }

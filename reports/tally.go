@@ -83,6 +83,11 @@ func (t tally) groups() []group {
 	return slices.DeleteFunc(all, func(g group) bool { return t.Counts[g] == 0 })
 }
 
+// failures counts the checks that fail the run, whatever has kept the server from meeting their requirements.
+func (t tally) failures() int { return t.Counts[failing] + t.Counts[blocked] + t.Counts[notExamined] }
+
+func (t tally) inconclusive() int { return t.Counts[undecided] + t.Counts[internalError] }
+
 func (t tally) outcomes() Outcomes {
 	return Outcomes{
 		Passed: t.Counts[passed], Failed: t.Counts[failing], Blocked: t.Counts[blocked], NotExamined: t.Counts[notExamined],

@@ -46,7 +46,7 @@ func TestTheFirstScreenOfAnUpgrade(t *testing.T) {
 	text := written(t, writeConsole, upgradeRun("words"))
 
 	g.Expect(text).To(ContainSubstring("\nwords\nReal upgrade, 2026-03-01 21:10:00 to 21:11:30 UTC.\nShown: words\n"))
-	g.Expect(text).To(ContainSubstring("\nWhat to do next:\n  1. words\n       words\n\n 1  "))
+	g.Expect(text).To(ContainSubstring("\nWhat to do next:\n  words\n    words\n"))
 	g.Expect(text).To(MatchRegexp(`time in UTC +\|21:14:10 +\|21:14:35`))
 	g.Expect(text).NotTo(MatchRegexp(`\bfaults?\b`))
 }
@@ -69,7 +69,7 @@ func TestAPassedUpgradeFitsOneScreen(t *testing.T) {
 
 	short := written(t, writeConsole, run)
 	g.Expect(strings.Count(short, "\n")).To(BeNumerically("<=", 24), short)
-	g.Expect(short).To(MatchRegexp(`(?s)PASSED\nwords.*What to do next.*30 known.*have changed.*and 28 more.*runbook.md.*closed.*--verbose`))
+	g.Expect(short).To(MatchRegexp(`(?s)PASSED.*\nwords.*30 known.*have changed.*and 27 more.*closed.*runbook.md.*What to do next.*--verbose`))
 
 	var verbose strings.Builder
 	g.Expect(reports.WriteConsole(&verbose, run, reports.ConsoleOptions{Verbose: true})).To(Succeed())
@@ -86,12 +86,12 @@ func TestAFailedRehearsalHasItsWholeTimeAndNoTimeLine(t *testing.T) {
 	run.Summary.Seconds = 196
 
 	text := written(t, writeConsole, run)
-	NewWithT(t).Expect(text).To(And(MatchRegexp(`(?s)21:10:00 to 21:13:16.*--verbose.*at the top`), Not(ContainSubstring("Time line of"))))
+	NewWithT(t).Expect(text).To(And(MatchRegexp(`(?s)21:10:00 to 21:13:16.*--verbose`), Not(ContainSubstring("Time line of"))))
 }
 
 func TestOnlyARehearsalCanBeRunAgain(t *testing.T) {
 	for _, write := range []func(io.Writer, *reports.Run) error{
-		writeConsole, reports.WriteMarkdown, reports.WriteJUnit, reports.WriteAnnotations, reports.WriteHTML,
+		renderings["console-verbose.txt"], reports.WriteMarkdown, reports.WriteJUnit, reports.WriteAnnotations, reports.WriteHTML,
 	} {
 		for _, isRehearsal := range []bool{false, true} {
 			run := upgradeRun("words")

@@ -14,7 +14,7 @@ func (r *Run) GeneratorCost() []string {
 		fmt.Sprintf("99 %% of its waits for a processor within %.2f ms, longest pause for garbage collection %.2f ms", g.Scheduling, g.Pause),
 	}
 	if n := g.Null; n != nil && n.Response.P50 > 0 {
-		lines = append(lines, fmt.Sprintf("latency of a null target, which answers at once: 50 %% %s, longest %s ms",
+		lines = append(lines, fmt.Sprintf("latency of a null target, which answers at once: p50 %s, longest %s ms",
 			Milliseconds(n.Response.P50), Milliseconds(n.Response.Max)))
 	}
 	if r.Drift != nil {

@@ -123,14 +123,14 @@ func (r *Run) writeTable(b *strings.Builder) {
 	}
 	b.WriteString("\nLatency in ms, from the time when a request was due:\n")
 	table := tabwriter.NewWriter(b, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintln(table, "requests\tfailed\tdropped\tper second\tmean\t50 %\t99 %\t99.9 %\tlongest\t  operation\t")
+	fmt.Fprintln(table, "requests\tfailed\tdropped\tper second\tmean\tp50\tp99\tp99.9\tlongest\t  operation\t")
 	for _, o := range rows {
 		fmt.Fprintf(table, "%d\t%d\t%d\t%.0f\t%s\t%s\t%s\t%s\t%s\t  %s\t\n",
 			o.Planned, o.Failed, o.Dropped, o.Rate, Milliseconds(o.Response.Mean),
 			Milliseconds(o.Response.P50), Milliseconds(o.Response.P99), Milliseconds(o.Response.P999), Milliseconds(o.Response.Max), o.Name)
 	}
 	table.Flush()
-	fmt.Fprintf(b, "From the time when it was sent: 50 %% %s, 99 %% %s, longest %s ms.\n",
+	fmt.Fprintf(b, "From the time when it was sent: p50 %s, p99 %s, longest %s ms.\n",
 		Milliseconds(r.Total.Service.P50), Milliseconds(r.Total.Service.P99), Milliseconds(r.Total.Service.Max))
 }
 
@@ -141,7 +141,7 @@ func (r *Run) writeSteps(b *strings.Builder) {
 	}
 	b.WriteString("\nRates that were tried before, with latencies in ms:\n")
 	table := tabwriter.NewWriter(b, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintln(table, "planned/s\tdone/s\t50 %\t99 %\t  verdict\t")
+	fmt.Fprintln(table, "planned/s\tdone/s\tp50\tp99\t  verdict\t")
 	for _, s := range r.Steps {
 		fmt.Fprintf(table, "%.0f\t%.0f\t%s\t%s\t  %s\t\n",
 			s.Rate, s.Achieved, Milliseconds(s.Response.P50), Milliseconds(s.Response.P99), s.Verdict)

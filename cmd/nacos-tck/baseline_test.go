@@ -75,7 +75,7 @@ func TestOneCommandGatesABuildAgainstTheOldBuild(t *testing.T) {
 	out := t.TempDir()
 	changed := run(t, "conformance", "--select", "ops.sweep.get-state.v1", "--line", "2.2", "--base", "2.5", "--out", out)
 	g.Expect(changed.code).To(Equal(reports.ExitFailed), changed.stdout+changed.stderr)
-	g.Expect(changed.stdout).To(MatchRegexp(`(?s)CHANGED: .*--base 2\.5 --baseline .*on both builds`))
+	g.Expect(changed.stdout).To(MatchRegexp(`(?s)CHANGED: .*old build 0 of.*--base 2\.5 --baseline `))
 
 	same := run(t, "conformance", "--select", "ops.sweep.get-state.v1", "--line", "2.5", "--base", "2.5", "--baseline", filepath.Join(out, "base"))
 	g.Expect(same.code).To(Equal(reports.ExitExpected), same.stdout+same.stderr)

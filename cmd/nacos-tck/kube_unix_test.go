@@ -28,7 +28,7 @@ func TestKubeReachesThePodsOfOneContext(t *testing.T) {
 	out := t.TempDir()
 	r := k.run(t, "conformance", "--kube", "nacos", "--password-from", "nacos-admin/password", quickCheck, "--out", out)
 	r.check(t, reports.ExitExpected)
-	k.Expect(r.stdout).To(ContainSubstring("StatefulSet nacos (context test, namespace nacos)"))
+	expectOutput(t, r, reports.ExitExpected, "StatefulSet nacos (context test, namespace nacos)")
 	log, _ := os.ReadFile(filepath.Join(out, reports.LogFile))
 	k.Expect(r.stdout + r.stderr + string(log)).NotTo(ContainSubstring("s3cret"))
 	for _, call := range strings.Split(k.read("calls"), "\n")[1:] {

@@ -279,7 +279,7 @@ func TestInterruptLeavesAValidReport(t *testing.T) {
 				act = func() { go closing() }
 			}
 			out := filepath.Join(t.TempDir(), "out")
-			stderr := &trigger{text: "checks on", act: func() { time.AfterFunc(time.Second, act) }}
+			stderr := &trigger{text: " checks in ", act: func() { time.AfterFunc(time.Second, act) }}
 			var stdout bytes.Buffer
 			code := Run(ctx, []string{"conformance", withoutSDK, "--target", target.Target().HTTP, "--out", out}, nil, &stdout, stderr)
 			if code != c.code {

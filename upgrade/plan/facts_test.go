@@ -155,7 +155,7 @@ func TestTheFirstScreenHasWhatMatters(t *testing.T) {
 			p.Findings[j].Level = finding.Note
 			p.Findings[j].isProven = false
 		}
-		g.Expect(strings.Count(p.ShortText(), "\n")).To(BeNumerically("<=", screenLines), p.ShortText())
+		g.Expect(strings.Count(p.Text(), "\n")).To(BeNumerically("<=", screenLines), p.Text())
 
 		for j := range p.Findings {
 			p.Findings[j].Level = finding.Problem

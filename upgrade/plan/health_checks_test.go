@@ -88,7 +88,7 @@ func TestHealthChecks(t *testing.T) {
 		p := NewPlan(withFiles(t, "compose.yaml", file), mustParse(t, c.to), mustParse(t, c.to))
 
 		NewWithT(t).Expect(p.Starts()).To(Equal(c.starts), "%+v", c)
-		NewWithT(t).Expect(p.Text()).NotTo(ContainSubstring(key))
+		NewWithT(t).Expect(p.VerboseText()).NotTo(ContainSubstring(key))
 	}
 }
 

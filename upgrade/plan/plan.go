@@ -77,8 +77,6 @@ type Plan struct {
 type Entry struct {
 	ID   string `json:"id"`
 	Text string `json:"text"`
-	// Summary is the sentence for the first screen.
-	Summary string `json:"-"`
 }
 
 // Step takes all nodes to the next release.

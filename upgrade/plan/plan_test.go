@@ -50,10 +50,10 @@ func expectPlan(t *testing.T, d Deployment, from, to, problems string, phrases .
 	if strings.Join(ids, " ") != problems {
 		t.Errorf("%s to %s: expected the problems %q, found %q", from, to, problems, ids)
 	}
-	text := strings.Join(strings.Fields(p.Text()), " ")
+	text := strings.Join(strings.Fields(p.VerboseText()), " ")
 	for _, phrase := range append(phrases, "Not examined", "!"+key[:20]) {
 		if words, absent := strings.CutPrefix(phrase, "!"); strings.Contains(text, words) == absent {
-			t.Errorf("expected %q, found %s", phrase, p.Text())
+			t.Errorf("expected %q, found %s", phrase, p.VerboseText())
 		}
 	}
 }

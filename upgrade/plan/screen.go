@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
 )
@@ -25,11 +26,14 @@ func rendered(label string, items ...string) string {
 	return b.String()
 }
 
-// firstScreen has the verdict, a line for each cause, and what to do next. Problems are never left out, and the notes share the room.
-func (p *Plan) firstScreen(room int) string {
+// firstScreen has the verdict, a line for each cause, and what to do next.
+func (p *Plan) firstScreen(room int) string { return p.overview(room-countLines(p.next())) + p.next() }
+
+// overview has the verdict, and a line for each cause. Problems are never left out, and the notes share the room.
+func (p *Plan) overview(room int) string {
 	screen := p.heading()
 	causes := p.distinctCauses()
-	room -= countLines(screen + p.next())
+	room -= countLines(screen)
 
 	// A note that can stop the server may be counted here, because the verdict has its name.
 	for i, f := range causes {
@@ -42,7 +46,7 @@ func (p *Plan) firstScreen(room int) string {
 		screen += line
 		room -= countLines(line)
 	}
-	return screen + p.next()
+	return screen
 }
 
 func (p *Plan) heading() string {
@@ -147,8 +151,35 @@ func (f Finding) line() string {
 	return line + names
 }
 
-// ShortText returns a few lines for a plan without problems: the verdict, the notes, and what was not examined.
-func (p *Plan) ShortText() string {
+// Text returns a plan of NewPlan for a terminal: the verdict, the findings, what was not examined, and what to do next.
+// A plan without problems has one screen, and a second screen explains the worst problems.
+func (p *Plan) Text() string {
+	const roomBesideProblems = 14
+
+	end := p.shortEnding()
+	if !p.HasProblems() {
+		return p.overview(screenLines-countLines(end)) + end
+	}
+
+	text := p.overview(roomBesideProblems)
+	if p.MustMove() {
+		end = rendered("advice", p.Move) + end
+	} else if p.Move != "" {
+		end = rendered("instead", p.Move) + end
+	}
+	end = "\n" + end
+
+	for i, f := range lists.Filter(p.distinctCauses(), func(f Finding) bool { return f.Level == finding.Problem }) {
+		explained := "\n" + rendered(string(f.Level), f.Title) + rendered("  found", plaintext.Cut(f.Evidence, 3*lineLength)) + rendered("  next", f.Next)
+		if i > 0 && countLines(text+explained+end) > 2*screenLines {
+			break
+		}
+		text += explained
+	}
+	return text + end
+}
+
+func (p *Plan) shortEnding() string {
 	var subjects []string
 	for _, item := range p.NotExamined {
 		subject, _, _ := strings.Cut(item, ":")
@@ -158,7 +189,7 @@ func (p *Plan) ShortText() string {
 		subjects = slices.Insert(subjects, 0, "this path and setup on real servers")
 	}
 
-	end := rendered("Not examined:", plaintext.Cut(strings.Join(subjects, "; "), 2*lineLength-40)) +
-		fmt.Sprintf("Changes for clients: %d. New known defects: %d. --verbose has them, with all notes and steps.\n", len(p.Changes), len(p.Defects))
-	return p.firstScreen(screenLines-countLines(end)) + end
+	return rendered("Not examined:", plaintext.Cut(strings.Join(subjects, "; "), 2*lineLength-40)) +
+		fmt.Sprintf("Changes for clients: %d. New known defects: %d. --verbose has them, with all findings and steps.\n", len(p.Changes), len(p.Defects)) +
+		p.next()
 }

@@ -201,5 +201,5 @@ func TestAPlanWithoutProblemsFitsOneScreen(t *testing.T) {
 	d := withHome(t, "nacos.core.auth.default.token.expire.seconds=18000\nserver.error.include-message=ALWAYS", "conf/nacos-logback.xml", "")
 	p := NewPlan(d, mustParse(t, "1.4.8"), mustParse(t, "2.5.1"))
 	p.TakeRunbook()
-	NewWithT(t).Expect(strings.Count(p.ShortText(), "\n")).To(BeNumerically("<=", screenLines), p.ShortText())
+	NewWithT(t).Expect(strings.Count(p.Text(), "\n")).To(BeNumerically("<=", screenLines), p.Text())
 }

@@ -84,7 +84,7 @@ func (p *Plan) verdict() string {
 	}
 
 	if len(p.StartDependsOn) > 0 {
-		verdict += " Not examined, and can stop it: " + plaintext.List(p.StartDependsOn, ", ", mostUnexamined) + "."
+		verdict += " These were not examined, and can prevent the start: " + plaintext.List(p.StartDependsOn, ", ", mostUnexamined) + "."
 	}
 	return verdict
 }

@@ -99,7 +99,7 @@ func TestTheVerdictNamesWhatWasNotExamined(t *testing.T) {
 	} {
 		p := NewPlan(withFiles(t, append([]string{"compose.yaml"}, files...)...), mustParse(t, "2.4.3"), mustParse(t, "2.5.1"))
 		NewWithT(t).Expect(p.verdict()).To(MatchRegexp("not known whether it starts.*" + name))
-		NewWithT(t).Expect(p.ShortText()).NotTo(ContainSubstring("No problem was found"))
+		NewWithT(t).Expect(p.Text()).NotTo(ContainSubstring("No problem was found"))
 	}
 }
 

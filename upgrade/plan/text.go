@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -34,39 +33,14 @@ func (p *Plan) explainCatalogue(b *strings.Builder) {
 	}
 }
 
-// firstEntries has a sentence for each of the most important entries.
-func firstEntries(entries []Entry) (lines []string) {
-	const most = 2
-
-	for i, e := range entries[:min(len(entries), most)] {
-		rest := ""
-		if i == most-1 && len(entries) > most {
-			rest = fmt.Sprintf(" (%d more)", len(entries)-most)
-		}
-		lines = append(lines, plaintext.Cut(cmp.Or(e.Summary, e.Text), 2*lineLength-30)+rest)
-	}
-	return lines
-}
-
-// Text returns a plan of NewPlan for a terminal.
-func (p *Plan) Text() string { return p.text(false) }
-
-// VerboseText is Text that explains each changed requirement and each defect.
-func (p *Plan) VerboseText() string { return p.text(true) }
-
-func (p *Plan) text(isVerbose bool) string {
+// VerboseText explains each finding, step, changed requirement and defect of a plan of NewPlan.
+func (p *Plan) VerboseText() string {
 	var b strings.Builder
 	b.WriteString(p.firstScreen(screenLines))
 	if p.MustMove() {
 		b.WriteString("\n")
 		writeItems(&b, "advice", p.Move)
 	}
-	if p.MustMove() && !isVerbose {
-		p.writeFindingsOfMove(&b)
-		b.WriteString("\nThe other findings concern an upgrade in place: --verbose\n")
-		return b.String() + p.ending()
-	}
-
 	p.writeFindings(&b, 0)
 	for i, s := range p.Steps {
 		fmt.Fprintf(&b, "\nStep %d of %d: %s to %s\n", i+1, len(p.Steps), s.From, s.To)
@@ -90,11 +64,7 @@ func (p *Plan) text(isVerbose bool) string {
 		writeItems(&b, "instead", p.Move)
 	}
 	b.WriteString("\n")
-	if isVerbose {
-		p.explainCatalogue(&b)
-	} else {
-		b.WriteString(rendered("change", firstEntries(p.Changes)...) + rendered("defect", firstEntries(p.Defects)...))
-	}
+	p.explainCatalogue(&b)
 	fmt.Fprintf(&b, "What changes for clients: nacos-tck list changes %s %s\n", p.Steps[0].From, p.Steps[len(p.Steps)-1].To)
 	b.WriteString("To measure it between two servers: nacos-tck conformance explore --dist NEW.zip --against OLD.zip\n")
 	return b.String() + p.ending()
@@ -114,10 +84,6 @@ func (p *Plan) ending() string {
 
 func (p *Plan) writeFindings(b *strings.Builder, step int) {
 	writeFindings(b, lists.Filter(p.Findings, func(f Finding) bool { return f.Step == step }))
-}
-
-func (p *Plan) writeFindingsOfMove(b *strings.Builder) {
-	writeFindings(b, lists.Filter(p.Findings, func(f Finding) bool { return f.ID == derbyID || f.ConcernsMove() }))
 }
 
 func writeFindings(b *strings.Builder, findings []Finding) {

@@ -117,7 +117,7 @@ func examplePlan(t *testing.T) Plan {
 	p.Unresolved = []string{"the file a.env, for the mode"}
 	p.StartDependsOn = []string{"the file a.env"}
 	p.Changes = []Entry{{ID: "C-1", Text: "First change."}, {ID: "C-2", Text: "Second change."}, {ID: "C-3", Text: "Third change."}}
-	p.Defects = []Entry{{ID: "D-1", Text: "First defect.", Summary: "In short."}, {ID: "D-2", Text: "Second defect."}}
+	p.Defects = []Entry{{ID: "D-1", Text: "First defect."}, {ID: "D-2", Text: "Second defect."}}
 
 	p.Steps[0].Old = &deployment.Facts{
 		Mode:           deployment.Fact{Value: "cluster", DependsOn: "the file a.env"},
@@ -158,7 +158,7 @@ func TestTheTextsOfAPlanAreCurrent(t *testing.T) {
 	p := examplePlan(t)
 
 	golden.Check(t, "testdata/plan.txt", []byte(p.VerboseText()))
-	golden.Check(t, "testdata/plan-short.txt", []byte(p.ShortText()))
+	golden.Check(t, "testdata/plan-short.txt", []byte(p.Text()))
 }
 
 func TestTheFirstScreenFillsItsRoom(t *testing.T) {

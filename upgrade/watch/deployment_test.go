@@ -280,7 +280,7 @@ func inOneLine(run *reports.Run) string { return strings.Join(strings.Fields(con
 
 func console(run *reports.Run) string {
 	var text strings.Builder
-	reports.WriteConsole(&text, run, reports.ConsoleOptions{})
+	reports.WriteConsole(&text, run, reports.ConsoleOptions{Verbose: true})
 	return text.String()
 }
 

@@ -132,7 +132,7 @@ func (o outages) sentences() (sentences []string) {
 	case wasSeen:
 		sentences = append(sentences, fmt.Sprintf("%s was down for %s (±%s).", o.activity, lengths, seconds(resolution)))
 	case len(ended) > 0:
-		sentences = append(sentences, fmt.Sprintf("%s was down for %s, if at all.", o.activity, lengths))
+		sentences = append(sentences, fmt.Sprintf("%s had no outage, or one of %s.", o.activity, lengths))
 	}
 	return sentences
 }

@@ -279,7 +279,7 @@ func TestAnOutageOfTheRestartsIsNoOutageOfTheUpgrade(t *testing.T) {
 	// Each letter is the read of one second, and x has failed. The upgrade begins at 1 s, and the restart at 8 s.
 	for letters, expected := range map[string]string{
 		"..xx.....xxxxx..": "Naming was down for 2 s over HTTP (±1 s). In the restarts after the upgrade, naming was down for 5 s over HTTP (±1 s).",
-		".........xxxxxxx": "Naming was down for less than 1 s over HTTP, if at all. " +
+		".........xxxxxxx": "Naming had no outage, or one of less than 1 s over HTTP. " +
 			"In the restarts after the upgrade, naming is down at all nodes over HTTP, after 6 s.",
 		"..xxxxxxxxxx....": "Naming was down for 10 s over HTTP (±1 s).",
 	} {

@@ -241,7 +241,7 @@ func TestHarmlessUpgradesPass(t *testing.T) {
 		},
 		{name: "the line of --to", to: "2.5", script: upgradeAnd(), says: "1 of 1 node."},
 		{name: "with a login", from: "2.5", login: true, script: func(s *site) { s.upgrade("3.0") }, says: "2 users"},
-		{name: "a cluster", nodes: 3, clients: 3, script: upgradeAnd(), says: "Naming was down for less than 3 s over HTTP and less than 9 s over gRPC, if at all."},
+		{name: "a cluster", nodes: 3, clients: 3, script: upgradeAnd(), says: "Naming had no outage, or one of less than 3 s over HTTP and less than 9 s over gRPC."},
 		{
 			name: "a cluster leaves 1.4", writes: true, from: "1.4", nodes: 3, clients: 2, script: func(s *site) { s.upgrade("2.0") },
 			says: "Double write is still on.",

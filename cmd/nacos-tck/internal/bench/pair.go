@@ -89,7 +89,7 @@ An API or an operation that only the second server lacks makes it worse, unless 
 	c.Flags().IntVar(&f.Workers, "workers", 0, "`number` of workers instead of a rate; they load one server after the other")
 	c.Flags().DurationVar(&f.Duration, "duration", 0, "`length` of the test; default: until the result is clear, or 2m with --turns")
 	c.Flags().IntVar(&turns, "turns", 40, "`number` of parts of a test with a fixed length, each of which compares the servers once")
-	c.Flags().StringVar(&most, "max", "", "largest `percentage` by which --b may be worse; by default a proven 2% fails, and a pass proves less than 5%")
+	c.Flags().StringVar(&most, "max", "", "largest `percentage` by which --b may be worse; default: fail for a certain slowdown of 2%, and pass once 5% is ruled out")
 	c.Flags().BoolVar(&leaks, "leaks", false, "let \"all\" search for leaks even on running servers, which it can exhaust; =false: on no server")
 	c.Flags().StringVar(&expectations, "expectations", "", "`file` with accepted regressions, and with what the servers do not support")
 	c.Flags().IntSliceVar(&f.pids, "server-pid", nil, "`ids` of the processes of the running servers on this machine (Linux): 4711,4712")

@@ -20,7 +20,7 @@ func (f *Flags) saveReproductions(run *reports.Run, scenarios []scenario.Scenari
 		return nil
 	}
 
-	saved := reports.Statement{Topic: "reproductions", Kind: reports.StatementWarning, Text: "These commands repeat the findings:"}
+	saved := reports.Statement{Topic: reports.TopicReproductions, Kind: reports.StatementWarning, Text: "These commands repeat the findings:"}
 	for _, r := range chaos.Reproductions(run, scenarios) {
 		file := filepath.Join(f.Out, "findings", fmt.Sprint(r.Number, ".yaml"))
 		if err := writeScenarios(file, r.Scenarios); err != nil {
@@ -28,8 +28,11 @@ func (f *Flags) saveReproductions(run *reports.Run, scenarios []scenario.Scenari
 		}
 
 		words := append([]string{"nacos-tck chaos run", plaintext.ShellWord(file)}, r.Flags...)
-		command := f.Target.Command(strings.Join(words, " "))
-		saved.Details = append(saved.Details, fmt.Sprintf("%d: %s --seed=%d", r.Number, command, run.Seed))
+		command := fmt.Sprintf("%s --seed=%d", f.Target.Command(strings.Join(words, " ")), run.Seed)
+		saved.Details = append(saved.Details, fmt.Sprintf("%d: %s", r.Number, command))
+		if r.Number == 1 {
+			run.Reproduction = command
+		}
 	}
 
 	if len(saved.Details) > 0 {

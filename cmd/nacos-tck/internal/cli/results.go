@@ -6,12 +6,14 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
@@ -150,13 +152,18 @@ func (f *ResultFlags) NextSteps(run *reports.Run) []string {
 	steps := f.WrittenFiles(run)
 	switch {
 	case f.writeExpectations != "":
-	case run.Upgrade != nil && !run.Upgrade.Rehearsal: // the advice below needs another run, and nobody repeats a real upgrade
+	case run.Upgrade != nil: // its report has the next steps
+	case slices.ContainsFunc(run.Checks, isSevere): // lost data and open access need a repair, and no excuse
 	case run.Cleanup.Failed() && len(run.Problems()) == 0: // expectations cannot accept that
 	case run.Exit == reports.ExitFailed && run.Baseline != nil: // the list of changes has the advice
 	case run.Exit == reports.ExitFailed && f.expectations == "":
-		steps = append(steps, "To save these as known failures, and find only new ones: add --write-expectations known.yaml, and later --expectations known.yaml")
+		steps = append(steps, "To fail only for new findings, add --write-expectations known.yaml once, and then --expectations known.yaml.")
 	case run.Exit == reports.ExitFailed || run.Exit == reports.ExitStale:
 		steps = append(steps, fmt.Sprintf("To bring the expectations up to date: add --write-expectations %s", plaintext.ShellWord(f.expectations)))
 	}
 	return steps
+}
+
+func isSevere(c reports.CheckResult) bool {
+	return c.IsNewFailure() && decision.SeverityOf(c.ID, c.Observed()...) != decision.Ordinary
 }

@@ -274,7 +274,7 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 	if err := errors.Join(f.save(run, known), f.saveBaseline(o.Keep), cli.PrintRun(c, run)); err != nil {
 		return 0, err
 	}
-	if run.Exit != reports.ExitExpected || cli.Verbose(c) {
+	if run.Exit == reports.ExitTarget || cli.Verbose(c) {
 		fmt.Fprintf(c.ErrOrStderr(), "Highest load on the server: %s.\n", load.Peak(log))
 	}
 	if len(target.Nodes) == 0 && (target.Cluster != nil || run.Exit == reports.ExitUsage && strings.Contains(strings.Join(o.Select, ","), "cluster")) {

@@ -148,8 +148,6 @@ func (f *checkFlags) run(c *cobra.Command) error {
 	text := p.Text()
 	if cli.Verbose(c) {
 		text = p.VerboseText()
-	} else if !p.HasProblems() {
-		text = p.ShortText()
 	}
 
 	if f.json {

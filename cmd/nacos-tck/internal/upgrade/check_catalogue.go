@@ -42,7 +42,7 @@ func addCatalogue(p *plan.Plan) error {
 			isListed := slices.ContainsFunc(p.Defects, func(e plan.Entry) bool { return e.ID == d.ID })
 			if !isListed && !d.Affects(from) && conditions.MayMeet(d.Only) {
 				text := fmt.Sprintf("%s (%s) %s", d.Effect, d.Releases(), d.Workaround)
-				p.Defects = append(p.Defects, plan.Entry{ID: d.ID, Text: strings.TrimSpace(text), Summary: d.Effect})
+				p.Defects = append(p.Defects, plan.Entry{ID: d.ID, Text: strings.TrimSpace(text)})
 			}
 		}
 	}

@@ -99,7 +99,7 @@ func TestAComposeFileIsEnoughForAPlanOnOneScreen(t *testing.T) {
 	output, err := check(t, "--home", home, "--to", "2.5.1", "--runbook", t.TempDir())
 	g.Expect(exit.Code(err)).To(Equal(reports.ExitExpected), output)
 	g.Expect(strings.Count(output, "\n")).To(BeNumerically("<=", 24), output)
-	g.Expect(output).To(MatchRegexp(`(?s)1.4.8 through.*NACOS_AUTH_ENABLE.*config_info_gray.*\nnext .*Changes for clients: [1-9]`))
+	g.Expect(output).To(MatchRegexp(`(?s)1.4.8 through.*NACOS_AUTH_ENABLE.*config_info_gray.*Changes for clients: [1-9].*\nnext `))
 	g.Expect(output).NotTo(ContainSubstring("No problem was found"))
 
 	output, _ = check(t, "--home", home, "--to", "2.5.1", "--json")

@@ -8,6 +8,7 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"text/tabwriter"
@@ -145,19 +146,39 @@ func (w Printer) comparison(c compare.Comparison) error {
 		_, err := fmt.Fprintf(w, "%s\n  %s\n", headline, reasons)
 		return err
 	}
-	rows := c.MainRows()
-	if w.Verbose {
-		rows = c.Rows()
+
+	verdict := fmt.Sprintf("Verdict: %s.\n  %s\n\n", c.Outcome(), reasons)
+	rows := c.Rows()
+	if !w.Verbose {
+		rows = worstRows(c, strings.Count(verdict, "\n"))
 	}
+
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	fmt.Fprint(table, verdict)
 	fmt.Fprintln(table, "figure\told\tnew\tchange (95 % confidence)\toutcome")
 	for _, row := range rows {
 		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n",
 			plaintext.Line(row.Name), benchresult.Milliseconds(row.Old), benchresult.Milliseconds(row.New), row.Change, row.Outcome())
 	}
 	if len(rows) < len(c.Figures) {
-		fmt.Fprintf(table, "No other figure is clearly worse; --verbose shows all %d.\n", len(c.Figures))
+		fmt.Fprintf(table, "--verbose shows all %d figures.\n", len(c.Figures))
 	}
-	fmt.Fprintf(table, "\nVerdict: %s.\n  %s\n", c.Outcome(), reasons)
 	return table.Flush()
+}
+
+// worstRows returns the main rows, the worst first. With the lines that are taken, they fit one screen, or two if the server does not pass.
+func worstRows(c compare.Comparison, taken int) []compare.Row {
+	const screen, linesOfTable, leastRows = 22, 2, 5
+
+	rank := func(r compare.Row) int {
+		return slices.Index([]compare.Outcome{compare.Better, compare.Unresolved, compare.Worse}, r.Verdict)
+	}
+	rows := c.MainRows()
+	slices.SortStableFunc(rows, func(a, b compare.Row) int { return cmp.Compare(rank(b), rank(a)) })
+
+	room := screen
+	if c.Outcome() == compare.Worse || c.Outcome() == compare.Unresolved {
+		room = 2 * screen
+	}
+	return rows[:min(len(rows), max(leastRows, room-taken-linesOfTable))]
 }

@@ -178,6 +178,7 @@ func inAllWays(t *testing.T, name string, test func(t *testing.T, m *simulation,
 					var out strings.Builder
 					code := exit.Code(benchdiff.Judge(benchdiff.Printer{Writer: &out}, run(m, a, b)))
 					_, verdict, _ := strings.Cut(out.String(), "Verdict: ")
+					verdict, _, _ = strings.Cut(verdict, "\nfigure ")
 					return code, cmp.Or(verdict, out.String())
 				})
 			})
