@@ -2,6 +2,7 @@ package main
 
 import (
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,10 +12,10 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-func helpPage(t *testing.T, c *cobra.Command) string {
+func helpPage(t *testing.T, c *cobra.Command, flags ...string) string {
 	t.Helper()
 	path := strings.Fields(c.CommandPath())[1:]
-	return run(t, append([]string{"help"}, path...)...).stdout
+	return run(t, slices.Concat([]string{"help"}, path, flags)...).stdout
 }
 
 func TestHelpPagesAreShort(t *testing.T) {
@@ -34,7 +35,8 @@ func TestHelpLeadsToEveryFlag(t *testing.T) {
 	targets := run(t, "help", "targets").stdout
 
 	for _, c := range commandTree(newRoot()) {
-		page := helpPage(t, c)
+		short := helpPage(t, c)
+		page := helpPage(t, c, "--verbose")
 		refersToTargets := strings.Contains(page, "nacos-tck help targets")
 
 		for _, flag := range definedFlags(c) {
@@ -44,6 +46,9 @@ func TestHelpLeadsToEveryFlag(t *testing.T) {
 
 			if flag.Hidden && isOnPage {
 				t.Errorf("%s lists the hidden flag --%s", c.CommandPath(), flag.Name)
+			}
+			if isOnPage && !strings.Contains(short, "--"+flag.Name) {
+				t.Errorf("%s: the short page does not name --%s", c.CommandPath(), flag.Name)
 			}
 			if !flag.Hidden && !isOnPage && !isOnTargetsPage {
 				t.Errorf("%s: no page lists --%s", c.CommandPath(), flag.Name)
@@ -60,7 +65,8 @@ func TestHelpListsOwnFlagsFirst(t *testing.T) {
 
 	g.Expect(own).To(ContainSubstring("--rate requests"))
 	g.Expect(strings.Count(ofTarget, "\n      --")).To(Equal(6))
-	g.Expect(own + ofTarget).NotTo(ContainSubstring("--ca-cert"))
+	g.Expect(own + ofTarget).NotTo(Or(ContainSubstring("--ca-cert"), ContainSubstring("--ramp requests")))
+	g.Expect(run(t, "bench", "--help", "--verbose").stdout).To(ContainSubstring("--ramp requests"))
 }
 
 func TestServerAsArgumentOrAsFlag(t *testing.T) {

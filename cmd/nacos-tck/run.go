@@ -70,17 +70,11 @@ func newRoot() *cobra.Command {
 		Long: `Test servers that implement the Nacos protocol: Nacos 1.4 to 3.x, forks, re-implementations and hosted products.
 
 Without a server of your own, conformance, bench, chaos and upgrade run on the reference server, a built-in imitation.`,
-		Example: `  nacos-tck conformance --target http://127.0.0.1:8848   # test a server, and see which clients work on it
-  nacos-tck conformance --dist new.zip --base old.zip    # the gate: fail if a new build answers differently
-  nacos-tck conformance                                  # try it on the built-in imitation of Nacos
+		Example: `  nacos-tck conformance                                  # try it on the reference server
+  nacos-tck conformance --target http://127.0.0.1:8848   # test a server, and see which clients work on it
+  nacos-tck conformance --dist new.zip --base old.zip    # fail if a new build answers differently
   nacos-tck bench pair all --a old.zip --b new.zip       # fail if a new build is slower, or leaks
-  nacos-tck chaos --dist nacos-server-2.5.1.zip          # test a cluster under faults
-  nacos-tck upgrade check --target nacos-0 --to 3.2.2    # find out what an upgrade breaks
-  nacos-tck snapshot --target nacos-0 --out before.yaml  # save the data of a server
-  nacos-tck client                                       # test the Go client against the imitation
-  nacos-tck serve                                        # run the imitation for your own tests
-  nacos-tck doctor http://127.0.0.1:8848                 # find out why clients cannot connect
-  nacos-tck list checks                                  # see what is tested`,
+  nacos-tck upgrade check --target nacos-0 --to 3.2.2    # find out what an upgrade breaks`,
 		Version:       cli.ThisTool().Version,
 		Args:          help.OnlyCommands,
 		SilenceErrors: true,

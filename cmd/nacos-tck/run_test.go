@@ -149,6 +149,8 @@ func TestWrongUse(t *testing.T) {
 		{"report judge", "expected the directory of one earlier run (conformance --out DIRECTORY), found 0 arguments"},
 		{"report judge " + t.TempDir(), "expected the events.ndjson of an earlier run"},
 		{"report judge " + writeFile(t, "{\n  \"schema\": 1\n}\n"), "name the events.ndjson of an earlier run"},
+		{"report " + oldRun, "use nacos-tck report judge "},
+		{"list checks --select nothing.like.this", "matches no check"},
 		{"report jugde x", "did you mean nacos-tck report judge?"},
 		{"report judge " + file + ".none", "no such file"},
 		{"report judge " + file, "found an empty file"},

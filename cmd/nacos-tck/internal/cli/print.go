@@ -5,18 +5,19 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // Names of the flags that every command accepts, so that a script can pass them to all.
 const (
-	VerboseFlag = "verbose"
+	VerboseFlag = help.VerboseFlag
 	NoColorFlag = "no-color"
 )
 
 // RegisterPrintFlags adds the flags that say how to print, for all commands below the root.
 func RegisterPrintFlags(root *cobra.Command) {
-	root.PersistentFlags().Bool(VerboseFlag, false, "print all failures and figures, not only the most important ones")
+	root.PersistentFlags().Bool(VerboseFlag, false, "print all findings, figures and details; with --help, all flags")
 	root.PersistentFlags().Bool(NoColorFlag, false, "print without colours, as does the environment variable NO_COLOR")
 }
 

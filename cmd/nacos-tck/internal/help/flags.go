@@ -14,8 +14,22 @@ const (
 	sharedAnnotation = "shared" // present if only "help targets" lists the flag
 )
 
+// VerboseFlag is the flag of the root that prints all details, also on a help page.
+const VerboseFlag = "verbose"
+
 // TargetTitle is the title of the flags that choose a target. They follow the command's own flags.
 const TargetTitle = "Target"
+
+// rareFlags are explained only by --help --verbose, in every command that has them. The short page names them.
+var rareFlags = []string{
+	"level", "tier", "label", "seed", "parallel", "timeout", "read-rate", // of several commands
+	"console", "operations", "one-way", "accept", "history-rows", // conformance
+	"ramp", "in-flight", "one-node", "api", "part", "start", "pods", "worker", "server-container", "server-metrics", // bench
+	"b-login", "b-property", "b-jvm-option", "turns", "leaks", "old-clients", "subscriptions", "listeners", // bench pair and capacity
+	"kube-delete-claims", "no-repair", "freeze", "no-conformance", "persistent-writes", // chaos and upgrade
+	"console-port", "compat", "members", "auth-secret", "auth-identity", "auth-cache", "hardened", "startup-delay", // serve
+	"tls-client-ca", "tls-only", "hold", "dial-instances", // serve and doctor
+}
 
 // width is the longest line in a list of flags.
 const width = 124
@@ -50,7 +64,7 @@ func flagsOfPage(c *cobra.Command) string {
 		isOfRoot := flag.Name == "help" || c.Root().PersistentFlags().Lookup(flag.Name) != nil
 
 		switch {
-		case isShared(flag) || (isOfRoot && c.HasParent()): // the footer refers to these flags
+		case isShared(flag) || isLeftOut(c, flag) || (isOfRoot && c.HasParent()): // the footer refers to these flags
 		case titleOf(flag) == TargetTitle:
 			ofTarget = append(ofTarget, flag)
 		default:
@@ -101,6 +115,12 @@ func annotate(flag *pflag.Flag, key, value string) {
 		flag.Annotations = map[string][]string{}
 	}
 	flag.Annotations[key] = []string{value}
+}
+
+// isLeftOut reports whether the page only names a flag.
+func isLeftOut(c *cobra.Command, flag *pflag.Flag) bool {
+	isVerbose, _ := c.Root().PersistentFlags().GetBool(VerboseFlag) // a command without the root, as in a test, lacks the flag
+	return !isVerbose && !isShared(flag) && slices.Contains(rareFlags, flag.Name)
 }
 
 func isShared(flag *pflag.Flag) bool { return flag.Annotations[sharedAnnotation] != nil }

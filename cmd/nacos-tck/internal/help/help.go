@@ -1,6 +1,6 @@
 // Package help lays out the help texts of commands, and explains wrong flags and arguments.
 //
-// A command defines its flags with AddFlags. Its page has at most 70 lines.
+// A command defines its flags with AddFlags. Its page has at most 70 lines, and only names the flags that few users need.
 package help
 
 import (
@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -24,9 +25,9 @@ func printUsage(c *cobra.Command) error {
 	sections := []string{
 		section("Usage", usageLines(c)),
 		section("Examples", c.Example),
-		section("Available Commands", commandLines(c, (*cobra.Command).IsAvailableCommand)),
+		commandsOfPage(c),
 		flagsOfPage(c),
-		section(`Topics for "nacos-tck help"`, commandLines(c, (*cobra.Command).IsAdditionalHelpTopicCommand)),
+		section(`Topics for "nacos-tck help"`, commandLines(lists.Filter(c.Commands(), (*cobra.Command).IsAdditionalHelpTopicCommand))),
 		footer(c),
 	}
 	sections = slices.DeleteFunc(sections, func(text string) bool { return text == "" })
@@ -51,12 +52,35 @@ func usageLines(c *cobra.Command) string {
 	return lines
 }
 
-func commandLines(parent *cobra.Command, isListed func(*cobra.Command) bool) string {
-	var lines strings.Builder
-	for _, c := range parent.Commands() {
-		if isListed(c) {
-			fmt.Fprintf(&lines, "  %-*s %s\n", c.NamePadding(), c.Name(), c.Short)
+// mainCommands are the commands that the first page explains, in its order.
+var mainCommands = []string{"conformance", "bench", "chaos", "upgrade", "client", "serve", "doctor"}
+
+func commandsOfPage(c *cobra.Command) string {
+	all := lists.Filter(c.Commands(), (*cobra.Command).IsAvailableCommand)
+	if c.HasParent() {
+		return section("Commands", commandLines(all))
+	}
+
+	var main []*cobra.Command
+	var others []string
+	for _, command := range all {
+		if slices.Contains(mainCommands, command.Name()) {
+			main = append(main, command)
+		} else {
+			others = append(others, command.Name())
 		}
+	}
+
+	slices.SortFunc(main, func(a, b *cobra.Command) int {
+		return slices.Index(mainCommands, a.Name()) - slices.Index(mainCommands, b.Name())
+	})
+	return section("Commands", commandLines(main)) + "\n\nFurther commands: " + strings.Join(others, ", ")
+}
+
+func commandLines(commands []*cobra.Command) string {
+	var lines strings.Builder
+	for _, c := range commands {
+		fmt.Fprintf(&lines, "  %-*s %s\n", c.NamePadding(), c.Name(), c.Short)
 	}
 	return lines.String()
 }
@@ -76,6 +100,16 @@ func footer(c *cobra.Command) string {
 	if slices.ContainsFunc(visibleFlags(c.LocalFlags()), isShared) {
 		text += " For --password, TLS and other flags of servers: nacos-tck help targets"
 	}
+
+	var rare []string
+	for _, flag := range visibleFlags(c.Flags()) {
+		if isLeftOut(c, flag) {
+			rare = append(rare, "--"+flag.Name)
+		}
+	}
+	if len(rare) > 0 {
+		text = "Further flags, which --help --verbose explains:\n  " + strings.Join(rare, " ") + "\n\n" + text
+	}
 	return text
 }
 
@@ -84,7 +118,10 @@ const ExitCodes = "Exit codes: 0 if the run passed, 1 if a check failed. For the
 
 // VerdictsTopic returns the page "help verdicts".
 func VerdictsTopic() *cobra.Command {
-	lines := []string{"Each check has one of these verdicts:"}
+	lines := []string{
+		"The console counts checks as passed, failed, skipped or inconclusive.",
+		"JSON, JUnit and expectations files have these finer verdicts:",
+	}
 	for _, verdict := range reports.Verdicts() {
 		lines = append(lines, fmt.Sprintf("  %-13s  %s", verdict, verdict.Meaning()))
 	}

@@ -23,7 +23,7 @@ func New() *cobra.Command {
 		Short: "List what a run would test, requirements, checks, scenarios, and defects of Nacos",
 		Long:  `List what a run with the same flags would test, how long it would take, and why it leaves out the rest.`,
 		Example: `  nacos-tck list --all --line 3.0
-  nacos-tck list checks
+  nacos-tck list checks --select naming.heartbeat
   nacos-tck list requirements --json
   nacos-tck list requirements --clients
   nacos-tck list changes 2.2.3 2.5.1
@@ -70,6 +70,14 @@ func New() *cobra.Command {
 		f.addLineFlag(command)
 		if list.hasClients {
 			f.addClientFlag(command)
+		}
+		switch list.name {
+		case "checks":
+			command.Flags().StringSliceVar(&f.Select, "select", nil, "list only these areas, requirements or checks: `ids` or prefixes of them")
+		case "defects":
+			line := command.Flags().Lookup("line")
+			line.Usage += "; default: all releases"
+			line.DefValue = ""
 		}
 		c.AddCommand(command)
 	}

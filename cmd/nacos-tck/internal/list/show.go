@@ -20,6 +20,8 @@ type Options struct {
 	JSON      bool
 	// Client lists what is tested of client libraries, which is the same on all lines.
 	Client bool
+	// Select has ids of checks, or prefixes of them. Without any, all checks are listed.
+	Select []string
 }
 
 // Check returns a usage error for an unknown line.

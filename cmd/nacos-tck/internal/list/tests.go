@@ -3,9 +3,11 @@ package list
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/clients"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
@@ -56,10 +58,15 @@ func Requirements(o Options, out io.Writer) error {
 // Checks lists the checks with their levels and labels.
 func Checks(o Options, out io.Writer) error {
 	plan, err := o.plan()
+	if err != nil && len(o.Select) > 0 {
+		return exit.With(reports.ExitUsage, err)
+	}
 	if err != nil {
 		return err
 	}
-	return Show(o, out, plan.Checks, func(c reports.PlannedCheck) []string {
+
+	selected := slices.DeleteFunc(plan.Checks, func(c reports.PlannedCheck) bool { return c.NotRun == engine.NotSelected })
+	return Show(o, out, selected, func(c reports.PlannedCheck) []string {
 		return []string{c.ID, string(c.Level), strings.Join(c.Labels, " ")}
 	})
 }
@@ -75,13 +82,13 @@ func Scenarios(o Options, out io.Writer) error {
 	})
 }
 
-// plan returns the plan of a run with all checks.
+// plan returns the plan of a run with all checks, or with those of Select.
 func (o Options) plan() (reports.Plan, error) {
 	if o.Client {
-		return clients.Plan(engine.Options{All: true})
+		return clients.Plan(engine.Options{Select: o.Select, All: true})
 	}
 	plan, err := conformance.Plan(conformance.Options{
-		Options: engine.Options{All: true, Destructive: true, Defects: true},
+		Options: engine.Options{Select: o.Select, All: true, Destructive: true, Defects: true},
 		Source:  fixtures.NewRemote(&fixtures.Target{Line: o.Line, Nodes: []*fixtures.Target{{}, {}}}),
 		SDK:     nacossdk.SDK{}, Sweep: true,
 	})

@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -22,9 +23,15 @@ func New() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "report",
 		Short: "Show the results of an earlier run",
-		Example: `  nacos-tck report judge results
+		Example: `  nacos-tck report judge results --verbose
   nacos-tck report merge nacos-2.5.1 nacos-3.1.0 --out all`,
-		Args: help.OnlyCommands,
+		Args: func(c *cobra.Command, args []string) error {
+			if len(args) == 1 && cli.IsOfEarlierRun(args[0]) {
+				return exit.Usage("expected a command, found the results of a run: to show them, use %s judge %s",
+					c.CommandPath(), plaintext.ShellWord(args[0]))
+			}
+			return help.OnlyCommands(c, args)
+		},
 		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
 	}
 	c.AddCommand(newJudge(), newMerge())
