@@ -1,7 +1,7 @@
 area: details
 about: >-
   Exact texts, properties and corner cases in which the release lines differ. They matter to those who replace a server without
-  changing its clients and scripts. Each source names a decision in [Differences between Nacos release lines](../lines.md), which
+  changing its clients and scripts. Each source names a decision in `nacos-tck list lines --json`, which
   has the code or recording behind it. JSON is compared without white space.
 variants: [v1]
 

@@ -57,7 +57,7 @@ func exploreMutant(t *testing.T, m mutants.Mutant, budget time.Duration, areas .
 	return 0
 }
 
-// TestExplorationFindsMutants is the measurement of docs/results/explore.md. The variable has a pattern for the ids of the mutants.
+// TestExplorationFindsMutants measures the share of mutants that sequences find. The variable has a pattern for the ids of the mutants.
 // Without it, one mutant must be found.
 func TestExplorationFindsMutants(t *testing.T) {
 	testenv.Long(t)

@@ -1,7 +1,7 @@
 // Package mutants lists the mutants of the reference server. A mutant is a release line with one decision changed, so that
 // the server has one known bug. Each mutant proves that the checks which it names can fail.
 //
-// Not every check has a mutant. docs/reference/kill-matrix.md lists the mutants, and counts the checks that they cover.
+// Not every check has a mutant. CONTRIBUTING.md has the command that lists the mutants, and the checks that they cover.
 package mutants
 
 import (

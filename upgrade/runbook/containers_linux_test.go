@@ -14,7 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/upgrade/runbook"
 )
 
-// containers are the nodes a and b, as folders. The functions of an engine have run only on real engines; see docs/results/upgrades.md.
+// containers are the nodes a and b, as folders. The functions of an engine have run only on real engines.
 type containers struct {
 	*WithT
 	t      *testing.T

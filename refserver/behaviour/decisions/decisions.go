@@ -189,3 +189,13 @@ func splitSource(comment string) (about, source string) {
 	about, source, _ = strings.Cut(comment, "Source: ")
 	return strings.TrimSpace(about), source
 }
+
+// Differs reports whether the decision has several values on these release lines.
+func (d Decision) Differs(lines ...behaviour.Line) bool {
+	for _, line := range lines {
+		if d.Values[line] != d.Values[lines[0]] {
+			return true
+		}
+	}
+	return false
+}

@@ -1,11 +1,9 @@
 package decisions
 
 import (
-	"path/filepath"
 	"slices"
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/internal/test/golden"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )
 
@@ -29,10 +27,6 @@ func find(t *testing.T, id string) Decision {
 	}
 	t.Fatalf("no decision %s", id)
 	return Decision{}
-}
-
-func TestPageIsCurrent(t *testing.T) {
-	golden.Check(t, filepath.Join("..", "..", "..", "docs", "reference", "lines.md"), []byte(Page(all(t))))
 }
 
 func TestEveryDecisionIsExplained(t *testing.T) {
