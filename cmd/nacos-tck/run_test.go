@@ -149,6 +149,8 @@ func TestWrongUse(t *testing.T) {
 		{"report judge", "expected the directory of one earlier run (conformance --out DIRECTORY), found 0 arguments"},
 		{"report judge " + t.TempDir(), "expected the events.ndjson of an earlier run"},
 		{"report judge " + writeFile(t, "{\n  \"schema\": 1\n}\n"), "name the events.ndjson of an earlier run"},
+		{"report " + oldRun, "use nacos-tck report judge "},
+		{"list checks --select nothing.like.this", "matches no check"},
 		{"report jugde x", "did you mean nacos-tck report judge?"},
 		{"report judge " + file + ".none", "no such file"},
 		{"report judge " + file, "found an empty file"},
@@ -279,7 +281,7 @@ func TestInterruptLeavesAValidReport(t *testing.T) {
 				act = func() { go closing() }
 			}
 			out := filepath.Join(t.TempDir(), "out")
-			stderr := &trigger{text: "checks on", act: func() { time.AfterFunc(time.Second, act) }}
+			stderr := &trigger{text: " checks in ", act: func() { time.AfterFunc(time.Second, act) }}
 			var stdout bytes.Buffer
 			code := Run(ctx, []string{"conformance", withoutSDK, "--target", target.Target().HTTP, "--out", out}, nil, &stdout, stderr)
 			if code != c.code {
