@@ -53,6 +53,8 @@ type Options struct {
 	Accepted []decision.Regression
 	// PairOut is a directory in which Pair keeps histograms of classes and the lists of the search for leaks. It may be empty.
 	PairOut string
+	// PairLatencies is called after each measurement of Pair and PairSet. A scenario can be measured twice. It may be nil.
+	PairLatencies func(Latencies)
 	// Unsupported are the features and parts that the servers of Pair are known to lack; see fixtures.Parts.
 	Unsupported []string
 	// Out is the directory for the files, empty for none.

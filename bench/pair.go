@@ -10,6 +10,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/HdrHistogram/hdrhistogram-go"
+
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/internal/leak"
 	"github.com/nacos-tck/nacos-tck/bench/internal/load"
@@ -171,7 +173,10 @@ func (both sides) runTurns(ctx context.Context, isEnough func(turns int) bool) e
 	for _, s := range both {
 		s.isMeasured = true
 		s.unanswered = s.session.Unanswered()
+		s.total = record.New(namesOf(s.operations)...) // without the requests of a warm-up
 	}
+	defer both.reportLatencies()
+
 	both.atOnce(func(s *side) { s.counter = work.Start(ctx, s.Source, s.Meter, s.session) })
 
 	for turn := 0; turn == 0 || !isEnough(turn); turn++ {
@@ -188,6 +193,18 @@ func (both sides) runTurns(ctx context.Context, isEnough func(turns int) bool) e
 		last.ReadBack = result.AddReadBack(last.ReadBack, s.readBack.Finish()...)
 	}
 	return nil
+}
+
+// Latencies are the times from the send to the response of all successful requests of a scenario, in nanoseconds.
+type Latencies struct {
+	Scenario      string
+	First, Second *hdrhistogram.Histogram
+}
+
+func (both sides) reportLatencies() {
+	if report := both[0].PairLatencies; report != nil {
+		report(Latencies{Scenario: both[0].Scenario.Name, First: both[0].total.ServiceLatencies(), Second: both[1].total.ServiceLatencies()})
+	}
 }
 
 // atOnce reads both servers at the same time, so that their timers have run equally long.

@@ -38,10 +38,17 @@ func TestTurnsKeepALowRate(t *testing.T) {
 		second, _ := startInMemory(t, healthy)
 		began := time.Now()
 
-		_, err := bench.Pair(t.Context(), bench.Options{Scenario: parse(t, load)}, first, second, 60)
+		var counts [2]int64
+		o := bench.Options{Scenario: parse(t, load)}
+		o.PairLatencies = func(l bench.Latencies) { counts = [2]int64{l.First.TotalCount(), l.Second.TotalCount()} }
+
+		_, err := bench.Pair(t.Context(), o, first, second, 60)
 
 		if took := time.Since(began); err != nil || took < time.Minute {
 			t.Errorf("expected 60 requests to take a minute, found %v and the error %v", took, err)
+		}
+		if counts != [2]int64{60, 60} {
+			t.Errorf("expected the latencies of 60 requests to each server, found %d", counts)
 		}
 	})
 }

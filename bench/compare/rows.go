@@ -25,6 +25,8 @@ type Row struct {
 	Low, High, Noise float64
 	// Accepted is the reason why the figure may be worse, if it passes only for that reason.
 	Accepted string
+	// MoreIsBetter is true for a throughput and a capacity.
+	MoreIsBetter bool
 
 	main bool
 }
@@ -57,6 +59,7 @@ func (c Comparison) Rows() []Row {
 			Name: shown.Name, Old: shown.Old, New: shown.New, Change: shown.Difference(),
 			Verdict: f.Verdict, Reason: f.whyUnresolved(), Tolerated: f.toleratedDirection(), main: f.isMainRow(),
 			Scenario: f.scenario, Low: shown.Low, High: shown.High, Noise: max(0, f.noiseFactor-1), Accepted: f.whyAccepted(),
+			MoreIsBetter: f.kind == throughput || f.kind == capacity,
 		})
 	}
 	return rows

@@ -231,6 +231,21 @@ func (r *Recorder) Percentile(operation string, percentile float64) float64 {
 	return milliseconds(float64(sum.ValueAtPercentile(percentile)))
 }
 
+// ServiceLatencies returns the latencies from the send of all successful requests so far, in nanoseconds.
+func (r *Recorder) ServiceLatencies() *hdrhistogram.Histogram {
+	r.ending.Lock()
+	defer r.ending.Unlock()
+
+	sum := newHistogram()
+	for _, o := range r.operations {
+		sum.Merge(o.total.service)
+		o.mu.Lock()
+		sum.Merge(o.current.service)
+		o.mu.Unlock()
+	}
+	return sum
+}
+
 func percentilesOf(h *hdrhistogram.Histogram) result.Percentiles {
 	if h.TotalCount() == 0 {
 		return result.Percentiles{}
