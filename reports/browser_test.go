@@ -63,21 +63,42 @@ func evaluate[T any](t *testing.T, ctx context.Context, expression string) T {
 	return value
 }
 
+func click(t *testing.T, ctx context.Context, selector string) {
+	t.Helper()
+	evaluate[bool](t, ctx, `!document.querySelector("`+selector+`").click()`)
+}
+
 func TestPageInBrowser(t *testing.T) {
 	t.Parallel()
 	log := sample()
 	log.Results[1].Allowed = &reports.Allowed{Since: log.Results[1].Evidence[0], Window: log.Plan.Checks[1].Window}
 	ctx := openPage(t, log, "")
-	const worst = `h2 + .problems > li:first-child`
-	const failure = `document.getElementById("heartbeat.unhealthy.v1")`
-	if evaluate[bool](t, ctx, failure+`.checkVisibility()`) {
-		t.Error("expected a closed failure")
+	const finding = `document.getElementById("finding-1")`
+	if !evaluate[bool](t, ctx, finding+`.querySelector(".found").checkVisibility()`) {
+		t.Error("expected an unfolded finding")
 	}
-	if err := chromedp.Do(ctx, chromedp.Click(worst+` strong`), chromedp.Click(worst+` a`)); err != nil {
-		t.Fatal(err)
+
+	click(t, ctx, `#finding-1 .evidence summary`)
+	if !evaluate[bool](t, ctx, finding+`.querySelector("rect.band").getBoundingClientRect().width > 10`) {
+		t.Error("expected the allowed time in the chart of the finding")
 	}
-	if !evaluate[bool](t, ctx, failure+`.open && `+failure+`.querySelector("rect.band").getBoundingClientRect().width > 10`) {
-		t.Error("expected the link to open the failure, with the allowed time in its chart")
+
+	// The clipboard of a test has no permission to be read.
+	evaluate[bool](t, ctx, `!!(navigator.clipboard.writeText = text => window.copied = text)`)
+	click(t, ctx, `#finding-1 .command button`)
+	if copied := evaluate[string](t, ctx, `window.copied`); !strings.HasPrefix(copied, "nacos-tck ") || !strings.Contains(copied, "--select heartbeat.unhealthy.v1") {
+		t.Errorf("expected the command on the clipboard, found %q", copied)
+	}
+
+	click(t, ctx, `.counts .passed`)
+	const outcomes = `[...new Set([...document.querySelectorAll("[data-outcome]:not([hidden])")].map(item => item.dataset.outcome))].join()`
+	if found := evaluate[string](t, ctx, outcomes); found != "passed" {
+		t.Errorf("expected the count to leave only what has passed, found %s", found)
+	}
+
+	evaluate[bool](t, ctx, `!reveal("#heartbeat.unhealthy.v1")`)
+	if !evaluate[bool](t, ctx, `document.getElementById("heartbeat.unhealthy.v1").checkVisibility()`) {
+		t.Error("expected a link to end the filter, and to unfold its check")
 	}
 	if wide := evaluate[int](t, ctx, `document.documentElement.scrollWidth`); wide > 400 {
 		t.Errorf("expected a page that fits a phone, found a width of %d", wide)
@@ -85,7 +106,7 @@ func TestPageInBrowser(t *testing.T) {
 	if err := chromedp.Do(ctx, chromedp.SendKeys(`input[type=search]`, "lifecycle.user")); err != nil {
 		t.Fatal(err)
 	}
-	if found := evaluate[string](t, ctx, `document.querySelector("output").value`); found != "1 check" {
+	if found := evaluate[string](t, ctx, `document.querySelector("output").value`); !strings.HasPrefix(found, "1 of ") {
 		t.Errorf("expected the search to find 1 check, found %s", found)
 	}
 }
@@ -118,7 +139,7 @@ func TestLargePageInBrowser(t *testing.T) {
 		t.Errorf("expected at most 2 MiB, found %d bytes", size)
 	}
 	ctx := openPage(t, log, "#area5.requirement640.v0")
-	if count := evaluate[int](t, ctx, `document.querySelectorAll("[data-verdict]:not([hidden])").length`); count != 5000 {
+	if count := evaluate[int](t, ctx, `document.querySelectorAll("#list [data-outcome]:not([hidden])").length`); count != 5000 {
 		t.Errorf("expected 5000 checks, found %d", count)
 	}
 }
@@ -168,10 +189,10 @@ func TestOverviewInBrowser(t *testing.T) {
 		t.Fatal(err)
 	}
 	ctx := openHTML(t, page.String(), "")
-	const box = `document.querySelector(".lanes %s").getBoundingClientRect()`
-	picture, violation := strings.ReplaceAll(box, "%s", "svg"), strings.ReplaceAll(box, "%s", ".violation")
-	if at := evaluate[int](t, ctx, `Math.round(100 * (`+violation+`.x - `+picture+`.x) / `+picture+`.width)`); at != 50 {
-		t.Errorf("expected the violation in the centre, found it at %d %%", at)
+	const box = `document.querySelector(".lane.client %s").getBoundingClientRect()`
+	picture, violation := strings.ReplaceAll(box, "%s", ".track"), strings.ReplaceAll(box, "%s", ".violation")
+	if at := evaluate[int](t, ctx, `Math.round(100 * (`+violation+`.x - `+picture+`.x) / `+picture+`.width)`); at != 30 {
+		t.Errorf("expected the violation after 300 of 1000 seconds, found it at %d %%", at)
 	}
 	if !evaluate[bool](t, ctx, `document.querySelectorAll("script, img").length === 1 && document.documentElement.scrollWidth <= 400`) {
 		t.Error("expected a page that shows texts as text, and fits a phone")
@@ -208,7 +229,7 @@ func TestTheTopOfAnUpgradeFitsOneSheetInBrowser(t *testing.T) {
 
 	const measure = `for (const rule of document.styleSheets[0].cssRules) if (rule.conditionText === "print") rule.media.mediaText = "all";
 		document.body.innerHTML = new DOMParser().parseFromString(%s, "text/html").body.innerHTML;
-		Math.ceil(document.querySelector(".cover").getBoundingClientRect().bottom)`
+		Math.ceil(document.querySelector("header").getBoundingClientRect().bottom)`
 	for _, length := range []int{60, 75, 90, 105, 120, 2000} {
 		page, _ := json.Marshal(written(t, reports.WriteHTML, crowdedUpgrade(length)))
 		if found := evaluate[int](t, ctx, fmt.Sprintf(measure, page)); found > height {

@@ -208,7 +208,7 @@ func TestTheListFollowsTheVerdict(t *testing.T) {
 
 	var page strings.Builder
 	g.Expect(WriteHTML(&page, run)).To(Succeed())
-	g.Expect(page.String()).To(MatchRegexp(`<h1>Failed: 1 change</h1>\s*<section[^>]*>\s*<h2>Lost or wrong data`))
+	g.Expect(page.String()).To(MatchRegexp(`(?s)<h1>Failed: 1 change</h1>.*Old build.*New build.*</header>\s*<section[^>]*><div[^>]*><h2>Lost or wrong data`))
 }
 
 func TestProseHasNoMarkup(t *testing.T) {

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
-	"github.com/nacos-tck/nacos-tck/internal/page"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
@@ -161,89 +160,6 @@ func (c Change) String() string {
 		return string(c.After) + ", new"
 	}
 	return fmt.Sprintf("%s, was %s", c.After, c.Before)
-}
-
-// comparedArea has the results of all servers for the requirements of an area.
-type comparedArea struct {
-	Name         string
-	Requirements []*comparedRequirement
-}
-
-type comparedRequirement struct {
-	ID, Sentence string
-	Level        Level
-	Cells        []share
-	Checks       []*comparedCheck
-}
-
-// comparedCheck has the results of the servers that do not pass.
-type comparedCheck struct {
-	ID, Name string
-	// Verdict is pass, or fail if a server does not pass.
-	Verdict  Verdict
-	Failures []comparedFailure
-}
-
-type comparedFailure struct {
-	Server  string
-	Verdict Verdict
-	Reason  string
-}
-
-// areas groups the requirements by area, without the checks that have run on no server.
-func (c *Comparison) areas() []comparedArea {
-	requirements := map[string]*comparedRequirement{}
-	checks := map[string]*comparedCheck{}
-	for _, r := range c.shares(func(c CheckResult) string { return c.Requirement }) {
-		requirements[r.Name] = &comparedRequirement{ID: r.Name, Cells: r.Cells}
-	}
-	index := map[string]int{}
-	var areas []comparedArea
-	for _, s := range c.Servers {
-		for _, result := range s.Checks {
-			if !ran(result.Verdict) {
-				continue
-			}
-			at, known := index[result.Area]
-			if !known {
-				at = len(areas)
-				index[result.Area] = at
-				areas = append(areas, comparedArea{Name: result.Area})
-			}
-			r := requirements[result.Requirement]
-			if len(r.Checks) == 0 {
-				r.Sentence = result.Sentence
-				r.Level = result.Level
-				areas[at].Requirements = append(areas[at].Requirements, r)
-			}
-			check := checks[result.ID]
-			if check == nil {
-				check = &comparedCheck{ID: result.ID, Name: strings.TrimPrefix(result.ID, result.Requirement+"."), Verdict: Pass}
-				checks[result.ID] = check
-				r.Checks = append(r.Checks, check)
-			}
-			if result.Verdict != Pass {
-				check.Verdict = Fail
-				check.Failures = append(check.Failures, comparedFailure{s.Name, result.Verdict, result.Reason})
-			}
-		}
-	}
-	return areas
-}
-
-// WriteHTML writes the comparison as a page that needs no other files.
-func (c *Comparison) WriteHTML(w io.Writer) error {
-	return page.Page{
-		Title:   "Conformance of " + Number(len(c.Servers), c.kind().subject()),
-		Content: reportContent.Lookup("comparison"), Script: reportScript,
-		Data: struct {
-			Kind        RunKind
-			Servers     []Server
-			Rows, Total []row
-			Areas       []comparedArea
-			Occurring   []Verdict
-		}{Kind: c.kind(), Servers: c.Servers, Rows: c.byArea(), Total: c.total(), Areas: c.areas(), Occurring: []Verdict{Pass, Fail}},
-	}.Write(w)
 }
 
 // Save writes the comparison to a directory.

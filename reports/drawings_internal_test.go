@@ -7,6 +7,8 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/internal/page"
 )
 
 func TestTheChartOfACheck(t *testing.T) {
@@ -34,30 +36,37 @@ func TestTheChartOfACheck(t *testing.T) {
 	}
 }
 
-func TestTheDrawingsOfAnOverview(t *testing.T) {
+func TestTheDrawingOfAnOverview(t *testing.T) {
 	g := NewWithT(t)
+	lost := Span{From: 140, To: 170, Severity: SpanWrong, Text: "lost"}
+	late := Span{From: 190, To: 200, Severity: SpanViolation, Text: "late"}
 	o := &Overview{
 		Start: time.Date(2026, 1, 2, 3, 0, 0, 0, time.UTC), Seconds: 200, Violation: 190,
-		Faults: []Span{{From: 20, To: 40, Severity: SpanFault, Text: "kill"}},
-		Lanes:  []Lane{{Name: "quiet"}, {Name: "node 1", Spans: []Span{{From: 140, To: 170, Severity: SpanWrong, Text: "lost"}}}},
+		Faults: []Span{{From: 20, To: 40, Severity: SpanFault, Text: "kill"}, {From: 60, To: 70, Severity: SpanFault, Text: "kill"}},
+		Lanes:  []Lane{{Name: "node 0"}, {"node 1", []Span{lost}}, {"reader", []Span{lost}}, {Name: "quiet"}, {"subscriber", []Span{late}}},
 	}
 
-	drawings := drawingsOf(o)
-	g.Expect(drawings).To(HaveLen(2))
-	g.Expect(drawings[0].Lanes).To(ConsistOf(drawnLane{"node 1", 0, []box{{50, 25, SpanWrong, "140.0 to 170.0 s: lost"}}}), "the last two minutes")
-	g.Expect(drawings[1]).To(Equal(drawing{
-		Title: "The whole scenario, in seconds and in UTC; the dashed line is the first violation, at 190.0 s (03:03:10)", Height: 30, Violation: 95,
-		Bands: []box{{10, 10, SpanFault, "20.0 to 40.0 s: kill"}},
-		Lanes: []drawnLane{{"faults", 0, []box{{10, 10, SpanFault, "20.0 to 40.0 s: kill"}}}, {"node 1", 15, []box{{70, 15, SpanWrong, "140.0 to 170.0 s: lost"}}}},
-		Ticks: []timeTick{
-			{tick{0, "0 s"}, "03:00:00"}, {tick{25, "50 s"}, "03:00:50"}, {tick{50, "100 s"}, "03:01:40"}, {tick{75, "150 s"}, "03:02:30"}, {tick{100, "200 s"}, "03:03:20"},
+	kills := []box{{10, 10, SpanFault, "20.0 to 40.0 s: kill"}, {30, 5, SpanFault, "60.0 to 70.0 s: kill"}}
+	loss := []box{{70, 15, SpanWrong, "140.0 to 170.0 s: lost"}}
+	g.Expect(drawingOf(o)).To(Equal(&drawing{
+		Bands: kills, Violation: 95, Legend: severities(),
+		Lanes: []drawnLane{
+			{"fault", "kill", kills}, {"node", "node 0", nil}, {"node", "node 1", loss},
+			{"client", "subscriber", []box{{95, 5, SpanViolation, "190.0 to 200.0 s: late"}}},
 		},
+		Folded:  []drawnLane{{"client", "reader", loss}},
+		Ticks:   []timeTick{{tick{0, "0 s"}, "03:00:00"}, {tick{25, "50 s"}, "03:00:50"}, {tick{50, "100 s"}, "03:01:40"}, {tick{75, "150 s"}, "03:02:30"}},
+		Caption: "The dashed line is the first violation, at 190.0 s. Nothing was wrong at 1 other client. Times of day are in UTC.",
 	}))
-	g.Expect(o.quietLanes()).To(ConsistOf("quiet"))
+	g.Expect(drawingOf(&Overview{})).To(BeNil())
+}
 
-	o.Violation = 0
-	g.Expect(drawingsOf(o)).To(ConsistOf(HaveField("Title", "The whole scenario, in seconds and in UTC")))
-	g.Expect(drawingsOf(&Overview{})).To(BeEmpty())
+func TestWholeResponsesMarkTheLinesThatDiffer(t *testing.T) {
+	g := NewWithT(t)
+	oldLines, newLines := compareResponses(`200 {"a":1,"b":2}`, `200 {"a":1}`)
+
+	g.Expect(oldLines).To(Equal([]responseLine{{"200\n", false}, {"{\n", false}, {"  \"a\": 1,\n", false}, {"  \"b\": 2\n", true}, {"}", false}}))
+	g.Expect(newLines).To(HaveEach(HaveField("Differs", false)))
 }
 
 func TestAnExchangeOnThePage(t *testing.T) {
@@ -71,7 +80,7 @@ func TestAnExchangeOnThePage(t *testing.T) {
 		shownExchange{3, "name after 0.000 s", "", "x", ""}))
 }
 
-func TestThePageCountsTheChecksOfARequirementByTheirVerdicts(t *testing.T) {
+func TestThePageCountsTheChecksOfARequirementByTheirOutcomes(t *testing.T) {
 	g := NewWithT(t)
 	of := func(v Verdict, s Status) CheckResult {
 		return CheckResult{Verdict: v, Expectation: Standing{Status: s}}
@@ -80,13 +89,13 @@ func TestThePageCountsTheChecksOfARequirementByTheirVerdicts(t *testing.T) {
 	stepFailed.Blocked = true
 
 	run := &Run{Kind: ChaosRun, Checks: []CheckResult{
-		{Unselected: true}, of(Fail, Unexpected), of(Pass, Expected), of(Fail, Expected), stepFailed, of(Pass, Stale), of(Fail, Unexpected),
+		{Unselected: true}, of(Fail, Unexpected), of(Pass, Expected), of(Fail, Expected), stepFailed, of(Pass, Stale), of(Undeclared, Unexpected),
+		of(HarnessError, Unexpected), of(Inapplicable, Expected),
 	}}
-	q := run.sections()[0].Requirements[0]
+	q := newCheckView(run).sections()[0].Requirements[0]
 
-	g.Expect(q.Counts).To(HaveExactElements(
-		count{Verdict: Fail, Number: 2}, count{Verdict: Fail, IsKnown: true, Number: 1}, count{Verdict: Fail, Blocked: true, Number: 1}, count{Verdict: Pass, Number: 2}))
-	g.Expect(q.Others).To(ConsistOf(HaveField("Expectation.Status", Expected)))
+	g.Expect(q.Counts).To(Equal(page.Counts{page.Failed: 3, page.Known: 1, page.Passed: 2, page.Inconclusive: 1, page.Skipped: 1}))
+	g.Expect(q.Others).To(HaveExactElements(HaveField("Verdict", Pass), HaveField("Verdict", Inapplicable)))
 }
 
 func TestTheChangedWordsOfAValue(t *testing.T) {
@@ -107,7 +116,7 @@ func TestTheChangedWordsOfAValue(t *testing.T) {
 func TestTheCoverOfAnUpgrade(t *testing.T) {
 	g := NewWithT(t)
 	text := strings.Repeat("x", 400)
-	c := &cover{Findings: []string{text}, Warnings: []string{text}, Facts: []fact{{Text: text}, {Text: text}}, Next: []NextStep{{text, text}}}
+	c := &cover{Findings: []string{text}, Warnings: []string{text}, Facts: []page.Fact{{Text: text}, {Text: text}}, Next: []NextStep{{text, text}}}
 	g.Expect(c.IsDense()).To(BeFalse())
 
 	c.Findings = append(c.Findings, "x")

@@ -75,8 +75,8 @@ func TestAPassedChaosReportHasTheVerdictThenItsLimitsThenKnownDefects(t *testing
 	const rest = `.*Locks were not written.*Accounts are left out.*Known defects have occurred`
 	g.Expect(console.String()).To(MatchRegexp(`(?s)PASSED` + rest))
 	g.Expect(summary.String()).To(MatchRegexp(`(?s): passed` + rest))
-	g.Expect(page.String()).To(MatchRegexp(`(?s)<strong>Passed</strong>` + rest))
+	g.Expect(page.String()).To(MatchRegexp(`(?s)<h1>Passed</h1>` + rest))
 
 	g.Expect(page.String()).To(ContainSubstring(`id="timeline-kill">`), "the charts are closed")
-	g.Expect(page.String()).NotTo(ContainSubstring(`<b class="fail">`))
+	g.Expect(page.String()).NotTo(ContainSubstring(`class="failed"`))
 }

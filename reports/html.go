@@ -1,7 +1,6 @@
 package reports
 
 import (
-	"cmp"
 	_ "embed"
 	"fmt"
 	"html/template"
@@ -13,76 +12,118 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/page"
 )
 
-var (
-	//go:embed report.html
-	reportTemplate string
-	//go:embed report.js
-	reportScript string
+//go:embed report.html
+var reportText string
 
-	reportContent = template.Must(template.New("report").Funcs(template.FuncMap{
-		"outcome":    func(c CheckResult) string { return strings.ToLower(outcomeWord(c)) },
-		"finding":    func(c CheckResult) string { return strings.ToLower(findingWord(c)) },
-		"quotations": quotations, "items": Problem.items, "server": Target.title, "headline": CheckResult.title,
-		"found": actualText, "known": expectationReason,
-		"drawings": drawingsOf, "legend": (*Overview).legend, "quietLanes": (*Overview).quietLanes,
-		"groups": tally.groups, "shown": tally.shown, "extent": Problem.extent, "beforeVarying": func() string { return beforeVarying },
-		"codeSuffix": CheckResult.codeSuffix, "afterAccepting": func() string { return afterAccepting },
-		"firstLine": CheckResult.proof, "capitalize": capitalize, "testClientsNote": func() string { return testClientsNote },
-	}).Parse(reportTemplate))
-)
+var reportParts = page.Parse(template.FuncMap{
+	"capitalize": capitalize, "join": strings.Join, "number": Number, "quotations": quotations,
+	"headline": CheckResult.title, "codeSuffix": CheckResult.codeSuffix, "known": expectationReason, "drawing": drawingOf,
+	"afterAccepting":  func() string { return afterAccepting },
+	"beforeVarying":   func() string { return beforeVarying },
+	"testClientsNote": func() string { return testClientsNote },
+}, reportText)
 
 // reportPage is the data of the template.
 type reportPage struct {
-	*Run
-	Counts, LeftOut, AreaName string
-	Doubts, KnownDefects      []string
-	Summaries, Warnings       []Statement
-	// LeadsWithVerdict is true if the summaries follow the verdict.
-	LeadsWithVerdict bool
-	// ClientTable is nil unless the run has tested official clients.
-	ClientTable *clientTable
+	Baseline *BaselineRun
+	Doubts   []string
 	// Cover is nil unless the run is an upgrade.
 	Cover *cover
+
+	// A run with a baseline has Changes and Harmless, and any other run has Findings.
+	Findings []shownFinding
+	Changes  []shownPart
+	Harmless []shownChange
+
+	FailedTimelines, OtherTimelines []shownOverview
+
+	Summaries, Warnings, Notes []Statement
+	Counts, LeftOut            string
+	KnownDefects               []string
+	// ClientTable is nil unless the run has tested official clients.
+	ClientTable *clientTable
 	// Runbook is nil unless the run is a rehearsal.
 	Runbook *Statement
-	// Worst are the problems of the first screen, More the others.
-	Worst, More []Problem
-	// Changes and Harmless are the list of a run with a baseline.
-	Changes  []part
-	Harmless []entry
-	Tallies  []tally
-	Total    tally
-	// Overviews are the timelines that have one, those with a violation first.
-	Overviews []shownOverview
-	Areas     []section
-	Occurring []Verdict
-	Facts     []fact
+	Areas   []section
 }
 
 // WriteHTML writes the run as a page that needs no other files.
 func WriteHTML(w io.Writer, run *Run) error {
-	const mostOpen = 5
 	problems := run.Problems()
-	changes, harmless := partsOf(run.changes())
-	worst := min(mostOpen, len(problems))
-
-	title := run.title(strings.TrimSpace) + ": " + run.Conclusion()
-	if run.Baseline != nil {
-		title = run.gateVerdict()
+	data := reportPage{
+		Baseline: run.Baseline, Doubts: run.doubts(), Cover: run.cover(problems),
+		Summaries: run.statements(StatementSummary), Warnings: run.statements(StatementWarning),
+		Notes:  without(run.statements(StatementNote), TopicRunbook),
+		Counts: run.counts(), LeftOut: run.leftOut(), KnownDefects: run.knownDefects(),
+		ClientTable: run.clientTable(), Runbook: run.runbook(),
 	}
+	data.FailedTimelines, data.OtherTimelines = run.overviews()
 
-	return page.Page{
-		Title:   title,
-		Content: reportContent, Script: reportScript,
-		Data: reportPage{
-			Run: run, Counts: run.counts(), LeftOut: run.leftOut(), AreaName: run.Kind.areaName(), Doubts: run.doubts(),
-			KnownDefects: run.knownDefects(), Summaries: run.statements(StatementSummary), Warnings: run.statements(StatementWarning),
-			Worst: problems[:worst], More: problems[worst:], Tallies: run.tallies(), Total: run.total(),
-			Overviews: run.overviews(), Areas: run.sections(), Occurring: run.occurring(), Facts: run.facts(), Runbook: run.runbook(),
-			Cover: run.cover(problems), Changes: changes, Harmless: harmless, ClientTable: run.clientTable(),
-			LeadsWithVerdict: run.Kind.info().leadsWithVerdict,
-		},
+	// The findings come before the sections, whose checks link to the evidence that a finding has shown.
+	view := newCheckView(run)
+	if run.Baseline == nil {
+		data.Findings = view.findings(problems)
+	} else {
+		data.Changes, data.Harmless = view.changes()
+	}
+	data.Areas = view.sections()
+
+	return page.Report{
+		Subject: run.pageSubject(), Verdict: run.pageVerdict(len(problems)), Outcome: run.pageOutcome(), Builds: run.builds(),
+		List: "Checks", Counts: view.counts, Facts: run.facts(), Parts: reportParts, Data: data,
 	}.Write(w)
+}
+
+func (r *Run) pageSubject() string {
+	switch {
+	case r.Upgrade != nil:
+		return r.title(strings.TrimSpace)
+	case r.Baseline != nil:
+		return r.Kind.title() + ", compared with the old build"
+	}
+	return r.Kind.title()
+}
+
+func (r *Run) pageVerdict(findings int) string {
+	switch {
+	case r.Baseline != nil:
+		return r.gateVerdict()
+	case findings > 0:
+		return capitalize(r.Conclusion()) + ": " + Number(findings, "finding")
+	}
+	return capitalize(r.Conclusion())
+}
+
+// pageOutcome is inconclusive for every run that has neither passed nor failed, such as an interrupted run.
+func (r *Run) pageOutcome() page.Outcome {
+	switch r.Exit {
+	case ExitExpected:
+		return page.Passed
+	case ExitFailed:
+		return page.Failed
+	}
+	return page.Inconclusive
+}
+
+// builds names what the run has tested. Two builds often report the same version, so each has the time of its test.
+func (r *Run) builds() []page.Fact {
+	if r.Upgrade != nil { // its subject names all versions
+		return nil
+	}
+	if r.Baseline != nil {
+		return []page.Fact{
+			{Label: "Old build", Text: testedAt(r.Baseline.Target.title(), r.Baseline.Start)},
+			{Label: "New build", Text: testedAt(r.Target.title(), r.Start)},
+		}
+	}
+	return []page.Fact{{Label: capitalize(r.Kind.subject()), Text: testedAt(r.Target.title(), r.Start)}}
+}
+
+func testedAt(build string, start time.Time) string {
+	if start.IsZero() {
+		return build
+	}
+	return build + ", " + start.UTC().Format("2006-01-02 15:04") + " UTC"
 }
 
 // runbook returns the statement with the steps of an upgrade, or nil.
@@ -105,137 +146,22 @@ func (t Target) title() string {
 	return strings.TrimSpace(t.Name + " " + t.Version)
 }
 
-// fact is something that readers need to judge or repeat a run.
-type fact struct{ Label, Text string }
+// facts returns what readers need to judge or repeat the run.
+func (r *Run) facts() (facts []page.Fact) {
+	add := func(label, text string) { facts = append(facts, page.Fact{Label: label, Text: text}) }
 
-func (r *Run) facts() []fact {
-	facts := []fact{{capitalize(r.Kind.subject()), r.Target.title()}}
+	add("Command", strings.TrimSpace(r.Command+" "+r.CommandEnd))
+	add("Exit code", fmt.Sprintf("%d: %s", r.Exit, ExitMeaning(r.Exit)))
+	add("Tested as version", r.Line)
 	for _, port := range sortedKeys(r.Target.Addresses) {
-		facts = append(facts, fact{"Address for " + port, r.Target.Addresses[port]})
+		add("Address for "+port, r.Target.Addresses[port])
 	}
+	add("Duration", Duration(time.Duration(r.Summary.Seconds*float64(time.Second))))
+	add("Tool", r.Tool.Title())
+	add("Machine", fmt.Sprintf("%s/%s, %d CPUs, %s", r.Environment.OS, r.Environment.Arch, r.Environment.CPUs, r.Environment.Go))
+
 	for _, note := range r.notes() {
-		facts = append(facts, fact{"Note", note})
+		add("Note", note)
 	}
-	for _, s := range r.statements(StatementNote) {
-		if s.Topic == TopicRunbook {
-			continue
-		}
-		facts = append(facts, fact{"Note", s.Text})
-		for _, detail := range s.Details {
-			facts = append(facts, fact{Text: detail})
-		}
-	}
-	facts = append(facts, fact{"Release line", r.Line})
-	if !r.Start.IsZero() {
-		facts = append(facts, fact{"Start", r.Start.UTC().Format(time.DateTime) + " UTC"})
-	}
-	return append(facts,
-		fact{"Length", Duration(time.Duration(r.Summary.Seconds * float64(time.Second)))},
-		fact{"Command", strings.TrimSpace(r.Command + " " + r.CommandEnd)},
-		fact{"Tool", r.Tool.Title()},
-		fact{"Machine", fmt.Sprintf("%s/%s, %d CPUs, %s", r.Environment.OS, r.Environment.Arch, r.Environment.CPUs, r.Environment.Go)},
-		fact{"Exit code", fmt.Sprintf("%d: %s", r.Exit, ExitMeaning(r.Exit))})
-}
-
-// section has the requirements of an area.
-type section struct {
-	Name         string
-	Requirements []*requirement
-}
-
-// requirement has the results of all checks of a requirement.
-type requirement struct {
-	Requirement
-	Level              Level
-	Sentence, Expected string
-	Counts             []count
-	// Others are the checks without details.
-	Details, Others []detail
-}
-
-type count struct {
-	Verdict
-	// Blocked checks, and checks that are marked as known, are counted apart from the others with their verdict.
-	Blocked bool
-	IsKnown bool
-	Number  int
-}
-
-// sections groups the checks by area and requirement. It leaves out what the user has not selected, and scenarios with faults
-// that have not run.
-func (r *Run) sections() []section {
-	known := map[string]Requirement{}
-	for _, k := range r.Requirements {
-		known[k.ID] = k
-	}
-	timelines := map[string]TimelineResult{}
-	for _, t := range r.Timelines {
-		timelines[t.ID] = t
-	}
-	tested := map[string]bool{}
-	for _, area := range r.tallies() {
-		tested[area.Name] = true
-	}
-	areas := map[string]int{}
-	requirements := map[string]*requirement{}
-	var sections []section
-	for _, c := range r.Checks {
-		if c.isUnselected() || !r.Kind.info().showsUntestedAreas && !tested[c.Area] {
-			continue
-		}
-		at, found := areas[c.Area]
-		if !found {
-			at = len(sections)
-			areas[c.Area] = at
-			sections = append(sections, section{Name: c.Area})
-		}
-		q := requirements[c.Requirement]
-		if q == nil {
-			q = &requirement{Requirement: known[c.Requirement], Level: c.Level, Sentence: c.Sentence, Expected: c.Expected}
-			q.ID = c.Requirement
-			requirements[c.Requirement] = q
-			sections[at].Requirements = append(sections[at].Requirements, q)
-		}
-		q.add(r, c, timelines)
-	}
-	for _, q := range requirements {
-		slices.SortStableFunc(q.Counts, func(a, b count) int { return cmp.Compare(severity(a.Verdict), severity(b.Verdict)) })
-	}
-	return sections
-}
-
-// severity ranks verdicts, the most serious first.
-func severity(v Verdict) int {
-	return slices.Index([]Verdict{Fail, Undeclared, Untestable, HarnessError, Inconclusive, Pass, Unsupported, Inapplicable, NotRun}, v)
-}
-
-func (q *requirement) add(r *Run, c CheckResult, timelines map[string]TimelineResult) {
-	isKnown := r.Kind.info().leadsWithVerdict && groupOf(c) == knownFailure
-	at := slices.IndexFunc(q.Counts, func(k count) bool { return k.Verdict == c.Verdict && k.Blocked == c.Blocked && k.IsKnown == isKnown })
-	if at < 0 {
-		at = len(q.Counts)
-		q.Counts = append(q.Counts, count{Verdict: c.Verdict, Blocked: c.Blocked, IsKnown: isKnown})
-	}
-	q.Counts[at].Number++
-	d := detail{CheckResult: c, Name: strings.TrimPrefix(c.ID, c.Requirement+"."), IsKnown: isKnown}
-	if c.Expectation.Status == Expected && !failed(c.Verdict) {
-		q.Others = append(q.Others, d)
-		return
-	}
-	d.Again = runAgain(r, c)
-	d.Charts = chartsOf(c, timelines)
-	d.Exchanges = exchangesOf(c)
-	q.Details = append(q.Details, d)
-}
-
-// detail is a check as the page shows it.
-type detail struct {
-	CheckResult
-	// Name is the part of the id after that of the requirement.
-	Name      string
-	Again     string
-	Charts    []chart
-	Exchanges []shownExchange
-	// IsKnown is true if markKnown replaces the verdict.
-	IsKnown bool
+	return facts
 }

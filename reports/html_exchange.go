@@ -43,12 +43,18 @@ func exchangesOf(c CheckResult) []shownExchange {
 	return all
 }
 
+// indented returns a text that is no JSON as it is.
+func indented(text string) string {
+	var b bytes.Buffer
+	if err := json.Indent(&b, []byte(text), "", "  "); err != nil {
+		return text
+	}
+	return b.String()
+}
+
 // readable indents JSON and cuts long texts.
 func readable(text string) string {
-	var indented bytes.Buffer
-	if json.Indent(&indented, []byte(text), "", "  ") == nil {
-		text = indented.String()
-	}
+	text = indented(text)
 	if cut := plaintext.Cut(text, mostShown); cut != text {
 		return cut + "\n(the rest is in " + LogFile + ")"
 	}

@@ -6,13 +6,14 @@ import (
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/page"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
 // cover is the top of the page of an upgrade. It prints on one sheet, so its lists and texts are limited. The details have them whole.
 type cover struct {
 	Findings, Warnings []string
-	Facts              []fact
+	Facts              []page.Fact
 	Next               []NextStep
 }
 
@@ -80,7 +81,7 @@ func firstItems(all []string, most int) (items []string) {
 	return items
 }
 
-func (r *Run) coverFacts() []fact {
+func (r *Run) coverFacts() []page.Fact {
 	u := r.Upgrade
 
 	kind := "The real upgrade of " + r.Target.Name + "."
@@ -99,19 +100,23 @@ func (r *Run) coverFacts() []fact {
 		notShown = append(notShown, "The run has only read, so it does not show that writes work.")
 	}
 
-	facts := []fact{
-		{"What", kind}, {"When", when}, {"Nodes", u.Nodes}, {"Your data", u.Data}, {"Clients not served", u.NotServed},
-		{"Shown", capitalize(u.Shown)},
+	facts := []page.Fact{
+		{Label: "What", Text: kind},
+		{Label: "When", Text: when},
+		{Label: "Nodes", Text: u.Nodes},
+		{Label: "Your data", Text: u.Data},
+		{Label: "Clients not served", Text: u.NotServed},
+		{Label: "Shown", Text: capitalize(u.Shown)},
 	}
 	label := "Not shown"
 	for _, text := range notShown {
-		facts = append(facts, fact{label, text})
+		facts = append(facts, page.Fact{Label: label, Text: text})
 		label = ""
 	}
 
 	for i := range facts {
 		facts[i].Text = plaintext.Cut(facts[i].Text, longestFact)
 	}
-	facts = append(facts, fact{"Left on the server", plaintext.Cut(r.leftOnServer(), longestLeftovers)})
-	return slices.DeleteFunc(facts, func(f fact) bool { return f.Text == "" })
+	facts = append(facts, page.Fact{Label: "Left on the server", Text: plaintext.Cut(r.leftOnServer(), longestLeftovers)})
+	return slices.DeleteFunc(facts, func(f page.Fact) bool { return f.Text == "" })
 }

@@ -113,7 +113,7 @@ func TestTheTitleOfAnUpgrade(t *testing.T) {
 	} {
 		run := upgradeRun("words")
 		run.Upgrade = &result
-		NewWithT(t).Expect(written(t, reports.WriteHTML, run)).To(ContainSubstring("<h1>" + expected + ": " + run.Conclusion() + "</h1>"))
+		NewWithT(t).Expect(written(t, reports.WriteHTML, run)).To(ContainSubstring(`"subject">` + expected + "</p>"))
 	}
 }
 

@@ -9,10 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
-	"github.com/nacos-tck/nacos-tck/internal/page"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
@@ -91,26 +89,17 @@ func keepUnits(cell string) string { return spaceAfterNumber.ReplaceAllString(ce
 var spaceAfterNumber = regexp.MustCompile(`([\d<]) `)
 
 // writeCapacityPage is WriteHTML for searches for the capacity.
-func writeCapacityPage(w io.Writer, c *compare.Comparison, results []*Result) error {
-	last := results[len(results)-1]
-	title := "Capacity: " + conclusion(last)
-	if c != nil {
-		title = fmt.Sprintf("Capacity, old and new result: %s%s", c.Outcome(), thresholdRemark(last.Thresholds))
-	}
-
-	content := struct {
-		Comparison *compare.Comparison
-		Results    []*Result
-		Charts     []chart
-	}{c, results, capacityCharts(results)}
-	return page.Page{Title: title, Content: pageTemplate.Lookup("capacity"), Data: content}.Write(w)
+func (s Summary) writeCapacityPage(w io.Writer) error {
+	return s.report("Capacity", pageData{
+		ChartsNote: "The horizontal axis has the number of applications, and a vertical line marks the capacity. " +
+			"A step ends at its first broken promise, so waits beyond a limit are cut short.",
+		Charts: capacityCharts(s.Results),
+	}).Write(w)
 }
 
 // SaveCapacities writes the page with the comparison of two searches for the capacity to a directory.
 func (s Summary) SaveCapacities(directory string) error {
-	return atomicfile.Write(filepath.Join(directory, CompareFile), 0o644, func(w io.Writer) error {
-		return writeCapacityPage(w, s.Comparison, s.Results)
-	})
+	return atomicfile.Write(filepath.Join(directory, CompareFile), 0o644, s.writeCapacityPage)
 }
 
 func markdownCapacity(b *strings.Builder, r *Result) {

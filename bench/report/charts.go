@@ -15,51 +15,64 @@ import (
 // kinds are the two ways to measure a latency, as the tags of the histograms name them.
 var kinds = []struct{ tag, name string }{{"response", "from the planned time"}, {"service", "from the send"}}
 
-// percentiles draws the latencies of an operation, or of all for an empty name. The horizontal axis shows the slowest requests as
-// large as the others: 90 %, 99 % and 99.9 % have equal distances.
-func percentiles(results []*Result, operation string) (chart, bool) {
-	var all []series
-	most := 0.0
+// curve is a line in a chart of percentiles.
+type curve struct {
+	name, class string
+	latencies   *hdrhistogram.Histogram
+}
+
+// percentilesOf draws the latencies of an operation, or of all for an empty name.
+func percentilesOf(results []*Result, operation string) (chart, bool) {
+	var curves []curve
 	for i, r := range results {
 		for k, kind := range kinds {
-			h := r.histogram(operation, kind.tag)
-			if h.TotalCount() == 0 {
-				continue
+			curves = append(curves, curve{r.Label(kind.name), class(results, i, k), r.histogram(operation, kind.tag)})
+		}
+	}
+	return percentiles(operation, curves)
+}
+
+// percentiles reports whether there are enough requests for a chart. The horizontal axis shows the slowest requests as large as the
+// others: p90, p99 and p99.9 have equal distances.
+func percentiles(subject string, curves []curve) (chart, bool) {
+	var all []series
+	most := 0.0
+	for _, c := range curves {
+		s := series{c.name, c.class, map[float64]float64{}}
+		end := math.Log10(float64(c.latencies.TotalCount()) / 10) // ten requests must be slower, so that no single one decides
+		add := func(x float64) {
+			if x <= end {
+				s.values[x] = float64(c.latencies.ValueAtPercentile(100*(1-math.Pow(10, -x)))) / 1e6
 			}
-			s := series{r.Label(kind.name), class(results, i, k), map[float64]float64{}}
-			end := math.Log10(float64(h.TotalCount()) / 10) // ten requests must be slower, so that no single one decides
-			add := func(x float64) {
-				if x <= end {
-					s.values[x] = float64(h.ValueAtPercentile(100*(1-math.Pow(10, -x)))) / 1e6
-				}
-			}
-			for place := 1.0; place <= end*perDecade; place++ {
-				add(place / perDecade)
-			}
-			for _, t := range shares {
-				add(t.At)
-			}
-			if len(s.values) > 0 {
-				all = append(all, s)
-				most = max(most, end)
-			}
+		}
+
+		for place := 1.0; place <= end*perDecade; place++ {
+			add(place / perDecade)
+		}
+		for _, t := range shares {
+			add(t.At)
+		}
+		if len(s.values) > 0 {
+			all = append(all, s)
+			most = max(most, end)
 		}
 	}
 	if most < shares[0].At {
 		return chart{}, false
 	}
+
 	ticks := slices.DeleteFunc(slices.Clone(shares), func(t tick) bool { return t.At > most })
-	title := "Latency in ms by share of the requests"
-	if operation != "" {
-		title = operation + ": " + title
+	title := "Latency in ms by percentile"
+	if subject != "" {
+		title = subject + ": " + title
 	}
-	return newChart(title, "of the requests within", all, ticks, ticks, true), true
+	return newChart(title, "percentile", all, ticks, ticks, true), true
 }
 
 // shares are places on the horizontal axis of percentiles: the number of nines.
-var shares = []tick{{math.Log10(2), "50 %"}, {1, "90 %"}, {2, "99 %"}, {3, "99.9 %"}, {4, "99.99 %"}, {5, "99.999 %"}}
+var shares = []tick{{math.Log10(2), "p50"}, {1, "p90"}, {2, "p99"}, {3, "p99.9"}, {4, "p99.99"}, {5, "p99.999"}}
 
-// perDecade is the number of points of a curve between 90 % and 99 %.
+// perDecade is the number of points of a curve between p90 and p99.
 const perDecade = 20.0
 
 // histogram returns the latencies of an operation, or of all for an empty name.
@@ -130,7 +143,7 @@ func overTime(results []*Result) []chart {
 		values      func(span) []float64
 	}{
 		{"Successful requests per second", false, []string{"successful"}, func(s span) []float64 { return []float64{s.rate(s.OK)} }},
-		{"Latency in ms, from the planned time", true, []string{"50 % of the requests", "longest"}, func(s span) []float64 {
+		{"Latency in ms, from the planned time", true, []string{"p50", "max"}, func(s span) []float64 {
 			return []float64{known(s.half), known(s.longest)}
 		}},
 		{"Errors per second", false, []string{"failed", "dropped"}, func(s span) []float64 {

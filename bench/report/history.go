@@ -12,19 +12,19 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/history"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/page"
 )
 
 //go:embed history.html
 var historyText string
 
-var historyTemplate = template.Must(template.New("history").Funcs(functions).Parse(historyText))
+var historyParts = page.Parse(functions, historyText)
 
 // seriesView is a series of a history on its page.
 type seriesView struct {
 	history.Summary
-	First, Last history.Point
-	// ChangePoints are the findings that are better or worse, the newest ones first.
+	// ChangePoints are the findings that are better or worse: open regressions first, and then the newest ones.
 	ChangePoints []changePoint
 	// Changed are the charts of figures with such a finding, Others the rest.
 	Changed, Others []trendChart
@@ -32,6 +32,24 @@ type seriesView struct {
 
 // changePoint has the findings that begin with one result.
 type changePoint []history.Finding
+
+// Outcome is the worst outcome of the findings.
+func (p changePoint) Outcome() page.Outcome {
+	counts := page.Counts{}
+	for _, f := range p {
+		switch {
+		case f.Outcome == compare.Better:
+			counts[page.Passed]++
+		case f.Undone, f.Accepted:
+			counts[page.Known]++
+		case f.Outcome == compare.Unresolved:
+			counts[page.Inconclusive]++
+		default:
+			counts[page.Failed]++
+		}
+	}
+	return counts.WorstFirst()[0].Outcome
+}
 
 // trendChart shows a figure for each result, in the coordinates of its SVG element.
 type trendChart struct {
@@ -56,11 +74,11 @@ type changeMark struct {
 	Label, Anchor string
 }
 
-// WriteHistory writes a page that needs no other files and no scripts, with a chart for each figure of each series.
+// WriteHistory writes a page that needs no other files, with a chart for each figure of each series.
 func WriteHistory(w io.Writer, all []history.Summary) error {
 	var views []seriesView
 	for _, s := range all {
-		view := seriesView{Summary: s, First: s.Results[0], Last: s.Results[len(s.Results)-1], ChangePoints: changePoints(s.Findings)}
+		view := seriesView{Summary: s, ChangePoints: changePoints(s.Findings)}
 		for _, f := range s.Figures {
 			c := newTrendChart(s, f)
 			if slices.ContainsFunc(c.Marks, func(m changeMark) bool { return m.Outcome != history.Changed }) {
@@ -71,7 +89,31 @@ func WriteHistory(w io.Writer, all []history.Summary) error {
 		}
 		views = append(views, view)
 	}
-	return page.Page{Title: "History of load tests", Content: historyTemplate, Data: views}.Write(w)
+	slices.SortStableFunc(views, func(a, b seriesView) int {
+		return lists.FalseFirst(a.Outcome != compare.Worse, b.Outcome != compare.Worse)
+	})
+
+	report := page.Report{Subject: "History of load tests", List: "Figures without a clear change", Parts: historyParts, Data: views}
+	report.Outcome, report.Verdict = verdictOfHistory(all)
+	for _, s := range all {
+		period := fmt.Sprintf("%d results from %s to %s", len(s.Results), s.Results[0], s.Results[len(s.Results)-1])
+		report.Builds = append(report.Builds, page.Fact{Label: s.Scenario, Text: "Nacos " + s.Target.Version + ", " + period})
+	}
+	return report.Write(w)
+}
+
+func verdictOfHistory(all []history.Summary) (page.Outcome, string) {
+	has := func(o compare.Outcome) bool {
+		return slices.ContainsFunc(all, func(s history.Summary) bool { return s.Outcome == o })
+	}
+
+	switch {
+	case has(compare.Worse):
+		return page.Failed, "Failed: the server has become worse"
+	case has(compare.Unresolved), len(all) == 0:
+		return page.Inconclusive, "Inconclusive: a regression is neither shown nor ruled out"
+	}
+	return page.Passed, "Passed: no regression is open"
 }
 
 func changePoints(findings []history.Finding) (all []changePoint) {
@@ -83,6 +125,8 @@ func changePoints(findings []history.Finding) (all []changePoint) {
 		}
 		all[len(all)-1] = append(all[len(all)-1], f)
 	}
+
+	slices.SortStableFunc(all, func(a, b changePoint) int { return a.Outcome().Rank() - b.Outcome().Rank() })
 	return all
 }
 

@@ -17,46 +17,97 @@ import (
 var pageText string
 
 var functions = template.FuncMap{
-	"number": number, "latency": latency, "headline": headline, "missesThreshold": missesThreshold, "keepUnits": keepUnits,
+	"number": number, "latency": latency, "keepUnits": keepUnits,
 	"coordinate": func(v float64) string { return fmt.Sprintf("%.1f", v) },
 }
 
-var pageTemplate = template.Must(template.New("page").Funcs(functions).Parse(pageText))
+var pageParts = page.Parse(functions, pageText)
 
-// WriteHTML writes a page that needs no other files and no scripts, about one result, or about an old and a new one.
+// pageData is what the template shows of a load test, a search for the capacity, or a comparison.
+type pageData struct {
+	Findings []finding
+	// Reasons say what a comparison that has passed has shown.
+	Reasons []string
+	// Main has the main figures of a comparison, and Groups all figures.
+	Main   *changeChart
+	Groups []changeChart
+
+	Results []*Result
+	Events  []string
+	// ChartsNote stands above the charts. FoldedCharts are the latencies of single operations or scenarios.
+	ChartsNote           string
+	Charts, FoldedCharts []chart
+}
+
+// WriteHTML writes a page that needs no other files, about one result, or about an old and a new one.
 func WriteHTML(w io.Writer, results ...*Result) error {
+	s := Summary{Comparison: comparison(results), Results: results}
 	hasRequests := slices.ContainsFunc(results, func(r *Result) bool { return r.Capacity == nil })
 	if !hasRequests {
-		return writeCapacityPage(w, comparison(results), results)
+		return s.writeCapacityPage(w)
 	}
 
-	last := results[len(results)-1]
-	title := fmt.Sprintf("Load test %s: %s", last.Scenario.Name, conclusion(last))
-	content := struct {
-		Comparison         *compare.Comparison
-		Results            []*Result
-		Events             []string
-		Charts, Operations []chart
-	}{Comparison: comparison(results), Results: results}
-	if content.Comparison != nil {
-		title = fmt.Sprintf("Load test %s, old and new result: %s", last.Scenario.Name, content.Comparison.Outcome())
-		title += thresholdRemark(last.Thresholds)
-	}
+	var data pageData
 	for _, r := range results {
 		for _, e := range events(r.Run) {
-			content.Events = append(content.Events, r.Label(e.text))
+			data.Events = append(data.Events, r.Label(e.text))
 		}
 	}
-	if c, known := percentiles(results, ""); known {
-		content.Charts = append(content.Charts, c)
+
+	if c, known := percentilesOf(results, ""); known {
+		data.Charts = append(data.Charts, c)
 	}
-	content.Charts = append(content.Charts, overTime(results)...)
+	data.Charts = append(data.Charts, overTime(results)...)
+
+	last := results[len(results)-1]
 	for _, o := range last.Operations {
-		if c, known := percentiles(results, o.Name); known && len(last.Operations) > 1 {
-			content.Operations = append(content.Operations, c)
+		if c, known := percentilesOf(results, o.Name); known && len(last.Operations) > 1 {
+			data.FoldedCharts = append(data.FoldedCharts, c)
 		}
 	}
-	return page.Page{Title: title, Content: pageTemplate, Data: content}.Write(w)
+	return s.report("Load test "+last.Scenario.Name, data).Write(w)
+}
+
+// report completes the data of a page with the findings, the figures of the comparison, and the results.
+func (s Summary) report(subject string, data pageData) page.Report {
+	data.Findings = s.findings()
+	data.Results = s.Results
+
+	report := page.Report{Subject: subject, Parts: pageParts}
+	report.Outcome, report.Verdict = s.verdict(data.Findings)
+
+	for _, r := range s.Results {
+		label := "Server"
+		if r.Name != "" {
+			label = capitalize(r.Name) + " server"
+		}
+		server := Server{Name: r.Target.Name, Version: r.Target.Version}
+		report.Builds = append(report.Builds, page.Fact{Label: label, Text: server.title() + ", " + r.Start.UTC().Format("2006-01-02 15:04") + " UTC"})
+
+		for _, f := range r.Facts() {
+			label := r.Label(f.Label)
+			for _, value := range f.Values {
+				report.Facts = append(report.Facts, page.Fact{Label: label, Text: value})
+				label = ""
+			}
+		}
+	}
+
+	if c := s.Comparison; c != nil {
+		if c.Outcome() == compare.Same || c.Outcome() == compare.Better {
+			data.Reasons = c.Reasons()
+		}
+		if rows := c.MainRows(); len(rows) > 0 {
+			data.Main = new(newChangeChart("", rows))
+		}
+		data.Groups, report.Counts = changesByScenario(c.Rows())
+	}
+	if len(data.Groups) > 0 {
+		report.List = "Figures"
+	}
+
+	report.Data = data
+	return report
 }
 
 // conclusion is the verdict for a heading.
@@ -68,10 +119,6 @@ func thresholdRemark(thresholds []result.Threshold) string {
 		return ", and a threshold failed"
 	}
 	return ""
-}
-
-func missesThreshold(r *Result) bool {
-	return slices.ContainsFunc(r.Thresholds, result.Threshold.Failed)
 }
 
 // comparison compares two results, and returns nil for a single one.
@@ -108,7 +155,7 @@ func (r *Result) Facts() []Fact {
 		{"Server", []string{fmt.Sprintf("%s (Nacos %s)", r.Target.Name, r.Target.Version)}},
 		{"Load", []string{r.Load.String()}},
 		{"Start", []string{r.Start.UTC().Format(time.DateTime) + " UTC"}},
-		{"Machine", []string{fmt.Sprintf("%d × %s, %s/%s %s", e.CPUs, e.CPU, e.OS, e.Arch, e.Kernel)}},
+		{"Machine", []string{machine(e)}},
 		{"Load generator", append([]string{r.Tool.Title() + ", " + e.Go}, r.GeneratorCost()...)},
 	}...)
 	if cost := r.ServerCost(); len(cost) > 0 {
@@ -118,6 +165,10 @@ func (r *Result) Facts() []Fact {
 		facts = append(facts, Fact{"Published figures", r.Scenario.Published})
 	}
 	return facts
+}
+
+func machine(e result.Environment) string {
+	return fmt.Sprintf("%d × %s, %s/%s %s", e.CPUs, e.CPU, e.OS, e.Arch, e.Kernel)
 }
 
 // latency writes milliseconds, "–" for a percentile that is not known.

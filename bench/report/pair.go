@@ -1,18 +1,20 @@
 package report
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"io"
 	"math"
 	"path/filepath"
-	"slices"
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/page"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -31,6 +33,8 @@ type Pair struct {
 	Environment result.Environment
 	// Start is when the test began.
 	Start time.Time
+	// Latencies are the measurements in their order. Only the page shows them.
+	Latencies []bench.Latencies
 }
 
 // Server names one server of a pair.
@@ -48,49 +52,53 @@ func (p Pair) Save(directory string) error {
 	)
 }
 
-// rowGroup has the figures of one scenario.
-type rowGroup struct {
-	Name    string
-	IsWorse bool
-	Rows    []compare.Row
-}
-
-func (p Pair) groups() (all []*rowGroup) {
-	for _, row := range p.Summary.Comparison.Rows() {
-		name, figure := p.splitName(row)
-		if len(all) == 0 || all[len(all)-1].Name != name {
-			all = append(all, &rowGroup{Name: name})
-		}
-
-		row.Name = figure
-		group := all[len(all)-1]
-		group.Rows = append(group.Rows, row)
-		group.IsWorse = group.IsWorse || row.Verdict == compare.Worse
+// title names the server for people.
+func (s Server) title() string {
+	if strings.Contains(s.Name, s.Version) {
+		return s.Name
 	}
-	return all
-}
-
-// splitName returns the scenario of a row, and the name of the figure within it.
-func (p Pair) splitName(row compare.Row) (scenario, figure string) {
-	if row.Scenario == "" {
-		return p.Scenario, row.Name
-	}
-	return row.Scenario, strings.TrimPrefix(row.Name, row.Scenario+": ")
+	return s.Name + " (version " + s.Version + ")"
 }
 
 func (p Pair) writeHTML(w io.Writer) error {
-	s := p.Summary
-	title := "Old and new server under load (" + p.Scenario + "): " + string(s.Comparison.Outcome()) + thresholdRemark(s.Thresholds)
-	if len(s.CleanupFailures) > 0 {
-		title += ", and the clean-up failed"
+	data := pageData{ChartsNote: "The curves have all successful requests of all turns, from the send to the response."}
+	data.Charts, data.FoldedCharts = p.latencyCharts()
+
+	report := p.Summary.report("Old and new server under load: "+p.Scenario, data)
+	report.Builds = []page.Fact{{Label: "Old server", Text: p.Old.title()}, {Label: "New server", Text: p.New.title()}}
+
+	for _, t := range p.Summary.Thresholds {
+		report.Facts = append(report.Facts, page.Fact{Label: "Threshold", Text: t.String()})
+	}
+	report.Facts = append(report.Facts,
+		page.Fact{Label: "Start", Text: p.Start.UTC().Format(time.DateTime) + " UTC"},
+		page.Fact{Label: "Machine", Text: machine(p.Environment)},
+		page.Fact{Label: "Load generator", Text: p.Tool.Title()})
+	return report.Write(w)
+}
+
+// latencyCharts returns a chart with both servers for each scenario. Of several scenarios, only those that are worse are unfolded.
+func (p Pair) latencyCharts() (unfolded, folded []chart) {
+	isWorse := map[string]bool{}
+	for _, row := range p.Summary.Comparison.Rows() {
+		if row.Verdict == compare.Worse {
+			isWorse[row.Scenario] = true
+		}
 	}
 
-	content := struct {
-		Pair
-		Groups    []*rowGroup
-		HasFailed bool
-	}{p, p.groups(), len(s.CleanupFailures) > 0 || slices.ContainsFunc(s.Thresholds, result.Threshold.Failed)}
-	return page.Page{Title: title, Content: pageTemplate.Lookup("pair"), Data: content}.Write(w)
+	scenarios := lists.GroupBy(p.Latencies, func(l bench.Latencies) string { return l.Scenario })
+	for _, measurements := range scenarios {
+		last := measurements[len(measurements)-1] // it has decided
+		c, known := percentiles(last.Scenario, []curve{{"old", "line1", last.First}, {"new", "line0", last.Second}})
+		switch {
+		case !known:
+		case len(scenarios) == 1 || isWorse[last.Scenario]:
+			unfolded = append(unfolded, c)
+		default:
+			folded = append(folded, c)
+		}
+	}
+	return unfolded, folded
 }
 
 // pairFile is an interface for other programs: properties are added, and keep their names and meaning.
@@ -140,7 +148,8 @@ func (p Pair) writeJSON(w io.Writer) error {
 			Old: finite(row.Old), New: finite(row.New), Change: finite(row.New/row.Old - 1), High: finite(row.High), Noise: row.Noise,
 			Outcome: row.Verdict, Reason: row.Reason, Tolerated: row.Tolerated, Accepted: row.Accepted, Main: row.IsMain(),
 		}
-		f.Scenario, f.Name = p.splitName(row)
+		f.Scenario = cmp.Or(row.Scenario, p.Scenario)
+		f.Name = nameInScenario(row)
 		if f.High != nil {
 			f.Low = finite(row.Low)
 		}

@@ -6,12 +6,20 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/HdrHistogram/hdrhistogram-go"
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/report"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 )
+
+func latencies(milliseconds int64) *hdrhistogram.Histogram {
+	h := hdrhistogram.New(1e3, 1e9, 3)
+	h.RecordValues(milliseconds*1e6, 100)
+	return h
+}
 
 func TestTheFilesOfAPair(t *testing.T) {
 	g := NewWithT(t)
@@ -26,10 +34,16 @@ func TestTheFilesOfAPair(t *testing.T) {
 	comparison := set.Comparison().WithLosses("keeps <script>")
 	directory := t.TempDir()
 
-	g.Expect(report.Pair{Summary: report.Summary{Comparison: &comparison}, Scenario: "all"}.Save(directory)).To(Succeed())
+	pair := report.Pair{Summary: report.Summary{Comparison: &comparison}, Scenario: "all", Latencies: []bench.Latencies{
+		{Scenario: "reads", First: latencies(7), Second: latencies(9)}, {Scenario: "reads", First: latencies(2), Second: latencies(3)},
+	}}
+	g.Expect(pair.Save(directory)).To(Succeed())
 
 	g.Expect(os.ReadFile(filepath.Join(directory, report.PageFile))).To(And(
-		ContainSubstring("keeps &lt;script&gt;"), ContainSubstring("reads: Pushes per request: from 0 to 1"), ContainSubstring("higher</b> within"),
+		ContainSubstring("keeps &lt;script&gt;"), ContainSubstring("reads: Pushes per request: from 0 to 1"), ContainSubstring("higher, within"),
+		ContainSubstring("<h1>Failed: the server is worse than before"),
+		MatchRegexp(`(?s)Main figures.*"change failed".*Pushes per request.*left: 100.0%.*"change passed".*left: 54.0%`),
+		ContainSubstring(`p50</th><td>2</td><td>3</td>`), // both servers in the last measurement
 	))
 
 	var file struct {

@@ -52,7 +52,7 @@ func TestTextsStayText(t *testing.T) {
 	r.Operations[0].Name = hostile
 	r.Steps = []result.Step{{Rate: 100, Verdict: result.Valid}}
 	page := render(t, report.WriteHTML, r)
-	if strings.Contains(page, "<script") || strings.ContainsAny(page, "\x1b\u202e") || !strings.Contains(page, "&lt;script&gt;alert(1)") {
+	if strings.Contains(page, "<script>alert") || strings.ContainsAny(page, "\x1b\u202e") || !strings.Contains(page, "&lt;script&gt;alert(1)") {
 		t.Error("expected escaped texts")
 	}
 	if strings.Contains(page, "ZgotmplZ") {
@@ -90,8 +90,8 @@ func TestAFailedThresholdIsInTheHeading(t *testing.T) {
 		r.Verdict.Value, r.Thresholds = result.Valid, []result.Threshold{{Rule: "p99<1ms", Met: met}}
 		page, summary := render(t, report.WriteHTML, r), render(t, report.WriteMarkdown, r)
 		const heading = ": valid, and a threshold failed"
-		if strings.Contains(page, heading) == met || strings.Contains(summary, heading) == met ||
-			strings.Contains(page, `"verdict valid"`) != met {
+		if strings.Contains(page, "<h1>Failed: a threshold failed") == met || strings.Contains(summary, heading) == met ||
+			strings.Contains(page, `<header class="passed">`) != met {
 			t.Errorf("met=%t: expected a green page only if the threshold is met, and otherwise %q", met, heading)
 		}
 	}
@@ -99,7 +99,7 @@ func TestAFailedThresholdIsInTheHeading(t *testing.T) {
 
 // TestAFailedThresholdIsInTheHeadingOfAComparison: only those of the new result count.
 func TestAFailedThresholdIsInTheHeadingOfAComparison(t *testing.T) {
-	heading := regexp.MustCompile(`(<title>|^### ).*, and a threshold failed`)
+	heading := regexp.MustCompile(`<h1>Failed: a threshold failed|^### .*, and a threshold failed`)
 	for _, met := range []bool{true, false} {
 		before, after := sample(t), sample(t)
 		before.Thresholds = []result.Threshold{{Rule: "p99<1ms", Met: !met}}
@@ -172,6 +172,9 @@ addEventListener("load", () => {
 			problems.push("line or text outside of its chart");
 		}
 	}
+	for (const bar of document.querySelectorAll(".interval i:not(.estimate)")) {
+		if (bar.getBoundingClientRect().right > bar.parentElement.getBoundingClientRect().right + 1) problems.push("bar outside of its scale");
+	}
 	const cells = [...document.querySelectorAll("table")].filter(t => t.checkVisibility()).flatMap(t => [...t.querySelectorAll("td")]);
 	if (cells.some(c => c.textContent.trim() === "")) problems.push("empty cell");
 	document.title = "measured: " + document.querySelectorAll(".chart").length + " charts; problems: " + problems.join(", ") + ".";
@@ -198,7 +201,7 @@ func TestInBrowser(t *testing.T) {
 	page := render(t, report.WriteHTML, both...)
 	policy := regexp.MustCompile(`<meta http-equiv="Content-Security-Policy"[^>]*>`)
 	if !policy.MatchString(page) {
-		t.Error("expected a policy that forbids scripts and requests")
+		t.Error("expected a policy that forbids other scripts and requests")
 	}
 	path := filepath.Join(t.TempDir(), "page.html")
 	if err := os.WriteFile(path, []byte(policy.ReplaceAllString(page, "")+measure), 0o600); err != nil {

@@ -1,5 +1,5 @@
-// Package page has the frame of all HTML reports: one file that needs no network, with one style sheet for screens, phones, dark
-// mode and paper.
+// Package page has the frame of all HTML pages: one file that needs no network, with one style sheet for screens, phones, dark
+// mode and paper. Report adds the layout that the pages of all runs share.
 package page
 
 import (
@@ -18,10 +18,10 @@ import (
 //go:embed style.css
 var style string
 
-// Page is an HTML report. Its texts come from servers and users: only the template and the script of the page are interpreted.
+// Page is an HTML file. Its texts come from servers and users: only the template and the script of the page are interpreted.
 type Page struct {
 	Title string
-	// Content is the template of what is below the title, executed with Data.
+	// Content is the template of the body, executed with Data.
 	Content *template.Template
 	Data    any
 	// Script is optional. The page must be readable without it.
@@ -35,11 +35,11 @@ func (p Page) Write(w io.Writer) error {
 		return err
 	}
 	policy := "default-src 'none'; style-src 'unsafe-inline'; img-src data:"
-	script := ""
+	scriptElement := ""
 	if p.Script != "" {
 		hash := sha256.Sum256([]byte(p.Script))
 		policy += "; script-src 'sha256-" + base64.StdEncoding.EncodeToString(hash[:]) + "'"
-		script = "<script>" + p.Script + "</script>\n"
+		scriptElement = "<script>" + p.Script + "</script>\n"
 	}
 	title := html.EscapeString(p.Title)
 	_, err := fmt.Fprintf(w, `<!doctype html>
@@ -55,10 +55,9 @@ func (p Page) Write(w io.Writer) error {
 </head>
 <body>
 <main>
-<h1>%s</h1>
 %s</main>
 %s</body>
 </html>
-`, policy, plaintext.Escape(title), style, plaintext.Escape(title), plaintext.Escape(content.String()), script)
+`, policy, plaintext.Escape(title), style, plaintext.Escape(content.String()), scriptElement)
 	return err
 }

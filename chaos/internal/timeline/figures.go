@@ -20,7 +20,7 @@ func convergence(h *history.History) reports.Table {
 
 	t := reports.Table{
 		Title:   "Time until a node shows a write, as exact as the period of reads",
-		Columns: []string{"node", "writes", "median", "95 %", "longest", "complete after the last " + last},
+		Columns: []string{"node", "writes", "p50", "p95", "max", "complete after the last " + last},
 	}
 	for node := range h.Nodes {
 		times := delays(h, node)

@@ -72,8 +72,9 @@ func (p Page) serve(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	title := fmt.Sprintf("Nacos %s reference server", p.Registry.Behaviour().Server.Version)
-	_ = page.Page{Title: title, Content: content, Data: p.collect(v)}.Write(w) // fails if the client has gone
+	data := p.collect(v)
+	data.Title = fmt.Sprintf("Nacos %s reference server", p.Registry.Behaviour().Server.Version)
+	_ = page.Page{Title: data.Title, Content: content, Data: data}.Write(w) // fails if the client has gone
 }
 
 // visitor is who asks for the page, and for what.

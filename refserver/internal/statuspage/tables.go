@@ -22,7 +22,7 @@ const (
 
 // status is the data of the page.
 type status struct {
-	Search, Time string
+	Title, Search, Time string
 	// User is set if the page has only what this user may read.
 	User        string
 	Services    table[service]
