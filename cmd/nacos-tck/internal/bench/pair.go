@@ -244,9 +244,11 @@ func (f *benchFlags) useBoth(c *cobra.Command, a, b cli.TargetFlags, s *scenario
 // judgePair runs a comparison, cleans up, and reports.
 func (f *benchFlags) judgePair(c *cobra.Command, a, b fixtures.Source, run func(bench.Options) (compare.Pairs, error)) error {
 	start := time.Now()
+	var latencies []bench.Latencies
 	o := bench.Options{
 		Seed: uint64(rand.Uint32()), Timeout: f.Timeout, Max: f.most, Accepted: f.accepted,
 		PairMeters: f.meters, PairOut: f.out, Unsupported: f.unsupported,
+		PairLatencies: func(l bench.Latencies) { latencies = append(latencies, l) },
 	}
 	var cleaners []*fixtures.Cleaner
 	for _, source := range []fixtures.Source{a, b} {
@@ -285,8 +287,9 @@ func (f *benchFlags) judgePair(c *cobra.Command, a, b fixtures.Source, run func(
 
 	files := report.Pair{
 		Summary: summary, Tool: cli.ThisTool(), Scenario: scenarioName(c.Flags().Args()), Environment: result.ThisEnvironment(), Start: start,
-		Old: report.Server{Name: a.Target().Name, Version: a.Target().Version},
-		New: report.Server{Name: b.Target().Name, Version: b.Target().Version},
+		Latencies: latencies,
+		Old:       report.Server{Name: a.Target().Name, Version: a.Target().Version},
+		New:       report.Server{Name: b.Target().Name, Version: b.Target().Version},
 	}
 	return cmp.Or(benchdiff.Save(f.out, files), verdict)
 }
