@@ -171,17 +171,6 @@ func (e entry) Case() string {
 	return d.Case
 }
 
-// UnusualCase returns a short name of the example without its route, and "" for the ordinary request.
-func (e entry) UnusualCase() string {
-	const longest = 40
-	if e.Answer().IsOrdinary {
-		return ""
-	}
-
-	_, name, _ := strings.Cut(e.Differences[0].Case, " ")
-	return plaintext.Cut(name, longest)
-}
-
 // Proof returns what the example shows, in about as many characters as the width.
 func (e entry) Proof(width int) string {
 	if len(e.Differences) == 0 {

@@ -23,20 +23,16 @@ const (
 var looks = map[group]struct {
 	sign  string
 	color Verdict
-	class string
 }{
-	passed:        {sign: "=", color: Pass, class: "passed"},
-	failing:       {sign: "X", color: Fail, class: "failed"},
-	blocked:       {sign: "b", color: Fail, class: "blocked"},
-	notExamined:   {sign: "-", color: NotRun, class: "unexamined"},
-	knownFailure:  {sign: "x", color: NotRun, class: "known"},
-	newerThanFile: {sign: "n", color: NotRun, class: "known"},
-	undecided:     {sign: "?", color: Inconclusive, class: "undecided"},
-	internalError: {sign: "!", color: HarnessError, class: "error"},
+	passed:        {sign: "=", color: Pass},
+	failing:       {sign: "X", color: Fail},
+	blocked:       {sign: "b", color: Fail},
+	notExamined:   {sign: "-", color: NotRun},
+	knownFailure:  {sign: "x", color: NotRun},
+	newerThanFile: {sign: "n", color: NotRun},
+	undecided:     {sign: "?", color: Inconclusive},
+	internalError: {sign: "!", color: HarnessError},
 }
-
-// Class is the name of the group in style sheets.
-func (g group) Class() string { return looks[g].class }
 
 // groupOf returns "" for a check that has not run.
 func groupOf(c CheckResult) group {
