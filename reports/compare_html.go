@@ -72,7 +72,7 @@ type comparedRequirement struct {
 // comparedCheck has the results of the servers that do not pass.
 type comparedCheck struct {
 	ID, Name string
-	// Outcome is the worst outcome on any server. A known failure counts as failed here.
+	// Outcome is the worst outcome on any server.
 	Outcome  page.Outcome
 	Failures []comparedFailure
 }
@@ -133,9 +133,7 @@ func (c *comparedCheck) add(server string, result CheckResult) {
 	}
 
 	c.Failures = append(c.Failures, comparedFailure{server, result.Reason})
-	if failed(result.Verdict) {
-		c.Outcome = page.Failed
-	} else if c.Outcome == page.Passed {
-		c.Outcome = page.Inconclusive
+	if outcome := result.pageOutcome(); outcome.Rank() < c.Outcome.Rank() {
+		c.Outcome = outcome
 	}
 }
