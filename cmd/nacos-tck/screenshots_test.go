@@ -42,9 +42,9 @@ const (
 
 // windowSizes has the pictures that need another size than an ordinary screen.
 var windowSizes = map[string]string{
-	"changes": "1000,460",  // the README also needs room for its commands
-	"bench":   "1200,990",  // down to the end of the first row of charts
-	"chaos":   "1200,1080", // down to the time axis
+	"changes": "1000,450", // the README also needs room for its commands
+	"bench":   "1200,990", // down to the end of the first row of charts
+	"chaos":   "1200,900", // down to the time axis
 }
 
 // TestScreenshots renews the pictures of the guides from runs on reference servers, and from a stored report. Each is a subtest, for -run.
