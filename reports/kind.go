@@ -32,8 +32,6 @@ type kindInfo struct {
 	ratesClients bool
 	// testsClient is true if the target is a client and not a server.
 	testsClient bool
-	// leadsWithVerdict is true if the page begins with the verdict, and marks no excused check as a failure.
-	leadsWithVerdict bool
 }
 
 var runKinds = []kindInfo{
@@ -41,7 +39,7 @@ var runKinds = []kindInfo{
 		kind: ConformanceRun, command: "conformance", title: "Conformance", areaName: "area",
 		showsUntestedAreas: true, ratesClients: true,
 	},
-	{kind: ChaosRun, command: "chaos", title: "Chaos run", areaName: "scenario", leadsWithVerdict: true},
+	{kind: ChaosRun, command: "chaos", title: "Chaos run", areaName: "scenario"},
 	{kind: UpgradeRun, command: "upgrade", title: "Upgrade", areaName: "scenario"},
 	{kind: ExploreRun, command: "conformance explore", title: "Exploration", areaName: "area"},
 	{kind: ClientRun, command: "client", title: "Conformance", areaName: "area", testsClient: true},

@@ -61,6 +61,11 @@ PURE := golang.org/x/crypto/blowfish github.com/HdrHistogram/hdrhistogram-go com
 # The race detector crashes when two threads fire timers of one virtual clock: https://go.dev/issue/78156. It finds races with one
 # thread too, because it looks for accesses without synchronization, not for simultaneous ones.
 RACE := -race $(PURE:%=-gcflags=%=-race=false)
-ONE_THREAD = -cpu 1 -skip ^TestInRealTime|^($(call marked,Repetitive))$$
+ONE_THREAD = -cpu 1 -skip ^TestInRealTime|^($(call marked,Repetitive)|$(OUTSIDE_SAMPLE))$$
+# The tests of these folders run whole commands, and so meet the same goroutines again and again. Under the race detector they would take
+# most of its time, so each commit gets a third of them there. "make test" runs them all.
+WHOLE_COMMANDS := cmd/nacos-tck clients
+OUTSIDE_SAMPLE = $(shell grep -hoE '^func Test[A-Za-z0-9_]+' $(WHOLE_COMMANDS:%=%/*_test.go) | \
+	awk -v seed=$(firstword $(shell echo '$(NACOS_TCK_SAMPLE)' | cksum)) 'NR % 3 != seed % 3 { print $$2 }' | paste -sd '|' -)
 # These run the workloads of bench, chaos and conformance briefly without a virtual clock, so they can have several threads. They mostly wait.
 REAL_TIME := -cpu 4 -parallel 16 -p 3 -run ^TestInRealTime ./bench ./chaos ./chaos/workload ./conformance
