@@ -97,10 +97,18 @@ func isPlanned(plan *engine.Plan[*fixtures.Target], check string) bool {
 
 // searchKnownRoutes finds out which of the differences of the control the server still has. So the checks of a narrow run get the
 // requests with which they have passed in a whole run.
-func (w *runWays) searchKnownRoutes(ctx context.Context, env environment) {
+//
+// A run that names requestForms searches all routes. It is the command that repeats such a finding, and has no scenario to meet a refusal.
+func (w *runWays) searchKnownRoutes(ctx context.Context, env environment, o Options) {
 	routes := w.forms.known
 	if w.options.Form != nil {
 		routes = slices.AppendSeq(slices.Clip(routes), maps.Keys(w.options.Form.Adjustments))
+	}
+
+	if o.Names(requestForms) && len(w.used.Differences) == 0 {
+		allowed := w.options
+		allowed.Has = env.has
+		routes = ways.Routes(env.withAPI(env.Target()), allowed)
 	}
 	w.search(ctx, env, routes)
 }
@@ -172,7 +180,7 @@ func (w *runWays) searchAgain(ctx context.Context, env environment, o Options, d
 	allowed := w.options
 	allowed.Instances = allowed.Instances && !env.forbidsInstances
 	allowed.Services = allowed.Services && !isForbidden
-	allowed.Administration = allowed.Administration && env.IsDisposable() && !isForbidden
+	allowed.Administration = allowed.Administration && (env.IsDisposable() || !w.options.IsDisposable) && !isForbidden
 	allowed.IsDisposable = env.IsDisposable()
 
 	env.ways = w.forms.current()

@@ -59,7 +59,7 @@ func findWays(ctx context.Context, env environment, o Options, plan *engine.Plan
 	}
 
 	w.forms.ways = w.used
-	w.searchKnownRoutes(ctx, env)
+	w.searchKnownRoutes(ctx, env, o)
 	return w
 }
 
@@ -97,7 +97,7 @@ func allowedWrites(env environment, o Options, plan *engine.Plan[*fixtures.Targe
 		Namespaces: hasNamespaces && slices.Contains(labels, suites.LabelHistory),
 
 		UnknownNamespace: hasNaming && env.IsDisposable(),
-		Administration:   env.IsDisposable() && !isForbidden,
+		Administration:   (env.IsDisposable() || o.Names(requestForms)) && !isForbidden,
 		IsDisposable:     env.IsDisposable(),
 	}
 }

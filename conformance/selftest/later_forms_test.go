@@ -20,6 +20,8 @@ import (
 const (
 	update      = "PUT /v1/ns/instance"
 	afterUpdate = "naming.metadata.update-overrides-weight.v1"
+	// aroundForms selects requestForms as a wider selection does. Its own name would start a search at once.
+	aroundForms = "naming.lifecycle.request-f"
 )
 
 var (
@@ -76,10 +78,14 @@ func TestAKnownRefusalOfAFormDoesNotExcuseItsLoss(t *testing.T) {
 func TestARefusedUpdateStartsASearch(t *testing.T) {
 	g := NewWithT(t)
 
-	run := needsFormForUpdate.run(t, conformance.Options{}, afterUpdate, requestForms)
+	run := needsFormForUpdate.run(t, conformance.Options{}, afterUpdate, aroundForms)
 	g.Expect(notPassed(run)).To(ConsistOf(requestForms))
 	g.Expect(titlesOf(run)).To(ConsistOf(ContainSubstring("parameters in the query are refused")))
 	g.Expect(run.Findings[0].Items).To(ContainElement("Routes: " + update))
+
+	again := needsFormForUpdate.run(t, conformance.Options{}, requestForms)
+	g.Expect(titlesOf(again)).To(Equal(titlesOf(run)))
+	g.Expect(oddServer{}.run(t, conformance.Options{}, requestForms).Exit).To(Equal(reports.ExitExpected))
 
 	// Without that check, nothing would fail for the difference, unless the file knows it.
 	g.Expect(notPassed(needsFormForUpdate.run(t, conformance.Options{}, afterUpdate))).To(ConsistOf(afterUpdate))
@@ -102,18 +108,18 @@ func TestAProvokedRefusalStartsNoSearch(t *testing.T) {
 		return count.Load()
 	}
 
-	NewWithT(t).Expect(ownRequestsOfWays(requestForms, "naming.lifecycle.missing-parameter-refused.v1")).To(Equal(ownRequestsOfWays(requestForms)))
+	NewWithT(t).Expect(ownRequestsOfWays(aroundForms, "naming.lifecycle.missing-parameter-refused.v1")).To(Equal(ownRequestsOfWays(aroundForms)))
 }
 
 func TestANewlyRefusedFormIsAFailingChange(t *testing.T) {
 	compare := func(old, tested oddServer) (run *reports.Run) {
 		kept := conformance.NewBaseline()
-		old.run(t, conformance.Options{Keep: kept}, afterUpdate, requestForms)
+		old.run(t, conformance.Options{Keep: kept}, afterUpdate, aroundForms)
 
 		synctest.Test(t, func(t *testing.T) {
 			run = decision.Assemble(record(t, conformance.Options{
 				Source: fixtures.NewRemote(tested.start(t, nil)), Baseline: kept, Header: reports.Header{Line: line},
-				Options: engine.Options{Select: []string{afterUpdate, requestForms}, Tiers: usualTiers},
+				Options: engine.Options{Select: []string{afterUpdate, aroundForms}, Tiers: usualTiers},
 				Base:    func(context.Context) (fixtures.Source, error) { return fixtures.NewRemote(old.start(t, nil)), nil },
 			}))
 		})
