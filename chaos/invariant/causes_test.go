@@ -181,7 +181,8 @@ func TestACauseHidesNoOtherViolation(t *testing.T) {
 			s.shows(0, 2, 2, "a")
 			s.shows(0, 101, 101, Absent)
 		}, invariant.NotNotified, invariant.Lost},
-		"a second node lacks a configuration": {"configurations", Configurations, hiddenAtOneNode, func(s script) {
+		"all nodes lack a configuration": {"configurations", Configurations, hiddenAtOneNode, func(s script) {
+			s.shows(1, 101, 101, Absent)
 			s.shows(2, 101, 101, Absent)
 		}, "hidden-after-start", invariant.Lost},
 		"a node that has kept its data lacks the metadata too": {"metadata", Metadata, hiddenAtErasedNode, func(s script) {

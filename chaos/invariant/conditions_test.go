@@ -171,8 +171,8 @@ var conditions = map[string]struct {
 	},
 	"hidden-after-start": {
 		holds: isHiddenAfterStart, given: []edit{of(history.Configurations), faultOn(0, 1, 2), slowInjection},
-		still: []edit{writeAt(11), readAt(10)},
-		not:   []edit{writeAt(12), readAt(9), faultOn(1, 2), fault(cluster.Pause), showsOldValue, secondLacksIt},
+		still: []edit{writeAt(11), readAt(10), faultOn(1, 2), secondLacksIt},
+		not:   []edit{writeAt(12), readAt(9), faultOn(2), faultOn(0, 1), fault(cluster.Pause), showsOldValue, nobodyShowsIt},
 	},
 	"hidden-after-erase": {
 		holds: hasCause("persistent-instances", "hidden-after-erase"), given: []edit{of(history.PersistentInstances), fault(cluster.Erase), showsOtherItem},

@@ -369,10 +369,12 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		},
 		"hidden-after-start": {
 			given: edits{inHistory(faultOn(0, 1, 2)), config, byRead("get-config"), withCode(readback.NotKept)},
-			still: edits{besideHiddenConfiguration, writtenAt(20), ofItem(readback.Item{Area: operations.NamespaceArea})},
+			still: edits{
+				besideHiddenConfiguration, writtenAt(20), ofItem(readback.Item{Area: operations.NamespaceArea}), inHistory(faultOn(1, 2)), atNodeCount(2),
+			},
 			not: edits{
-				inHistory(), inHistory(faultOn(1, 2)), writtenAt(21), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)), byRead("search-configs"),
-				differingIn("content"), atNodeCount(2),
+				inHistory(), inHistory(faultOn(0, 1)), writtenAt(21), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)), byRead("search-configs"),
+				differingIn("content"), atNodeCount(3),
 			},
 		},
 	} {

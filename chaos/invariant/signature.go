@@ -86,7 +86,7 @@ func (e examination) effectsOf(f history.Fault, w wrongNode) []string {
 		reports.FaultErase:          affects && f.Kind == cluster.Erase && f.Has(w.node),
 		reports.FaultOwnSnapshot:    affects && e.RestartsAfterSnapshot(f, w.node),
 		reports.FaultLeaderSnapshot: affects && e.MissesSnapshot(f, w.node),
-		"restart-of-all":            affects && f.Kind.EndsNodes() && len(f.Nodes) == e.Nodes && e.Nodes > 1,
+		"restart-of-majority":       affects && restarts(f, w.node) && isMajority(len(f.Nodes), e.Nodes) && e.Nodes > 1,
 		"cut-off":                   affects && (f.Kind == cluster.Pause || f.Kind.OfNetwork()) && f.Has(w.node),
 		"end-of-writer":             endsWriter,
 	})

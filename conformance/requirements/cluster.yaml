@@ -895,10 +895,11 @@ requirements:
               - code: hidden-after-start
                 where:
                   data: [configurations]
-                  fault: [restart-of-all]
+                  fault: [restart-of-majority]
                   written: [before]
-                  given: [other-nodes-right]
+                  given: [some-node-right]
                   wrong: [missing]
+                  nodes: some
                   lasts: to-the-end
               - code: hidden-after-start
                 where:
@@ -913,10 +914,11 @@ requirements:
               - code: hidden-after-start
                 where:
                   data: [configurations, gray-releases]
-                  fault: [restart-of-all]
+                  fault: [restart-of-majority]
                   written: [before, during]
                   read: [get-config, get-tagged, poll]
                   wrong: [missing]
+                  nodes: some
                   lasts: to-the-end
               - code: hidden-after-start
                 where:
@@ -927,7 +929,10 @@ requirements:
                   read: [get-config, get-tagged, poll]
                   wrong: [missing]
                   lasts: to-the-end
-        sources: [measured on 2.5.1, "the source of 2.3.0 to 2.5.1, where DumpService clears the files of the cache, and ConfigCacheService writes only a changed content"]
+        sources:
+          - measured on 2.5.1
+          - the source of 2.3.0 to 2.5.1, where DumpService clears the files of the cache, and ConfigCacheService writes only a changed content
+          - the source of 2.5.1, where EmbeddedDumpService does that once there is a leader, and so while each starting node replays its log
       - id: not-found-during-change
         versions: [3.0.0..3.2.2]
         fixUnknown: true
