@@ -15,11 +15,18 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// prepareSnapshots does nothing for a scenario without snapshots. Call its result at the end, while the clients still run.
+// prepareSnapshots returns a function to call at the end, while the clients still run.
+//
+// A node that starts can load a snapshot that its scenario has not asked for: an earlier scenario on the same cluster may have written
+// it, or the timer of the server. So each such scenario tells an outdated list from a lost update.
 func (r *runner) prepareSnapshots(ctx context.Context) (finish func()) {
 	steps := r.scenario.Steps
 	if !scenario.Has(steps, cluster.RaftSnapshot) && !slices.Contains(r.scenario.Workload, workload.RaftSnapshot) {
-		return func() {}
+		return func() {
+			if slices.ContainsFunc(scenario.Kinds(steps), cluster.Kind.EndsNodes) && !replacesNodes(r.scenario) {
+				r.workload.RefreshHiddenUpdate(ctx)
+			}
+		}
 	}
 
 	hasSnapshotInside := func(s scenario.Step) bool { return scenario.Has(s.During, cluster.RaftSnapshot) }

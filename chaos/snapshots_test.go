@@ -245,22 +245,25 @@ func (l *outdatedList) filter(r refserver.IncomingRequest) *refserver.Failure {
 	return nil
 }
 
-func TestAnUpdateThatAReleaseOnlyHidesIsAKnownDefect(t *testing.T) {
+func TestAnUpdateThatAReleaseOnlyHidesIsNoLoss(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
 
-	var list outdatedList
-	servers := threeNodes
-	servers.Servers = func() []refserver.Option { return []refserver.Option{refserver.WithRequestFilter(list.filter)} }
+	// Only a snapshot that the run has asked for makes it a known defect.
+	for name, code := range map[string]string{"kill-all": invariant.HiddenAfterSnapshot, "data-loss": "missing"} {
+		var list outdatedList
+		servers := threeNodes
+		servers.Servers = func() []refserver.Option { return []refserver.Option{refserver.WithRequestFilter(list.filter)} }
 
-	run := simulate(t, servers, shipped(t, "kill-all"), asRelease("2.5.1"), func(o *chaos.Options) {
-		o.Notify = func(line string) {
-			if strings.Contains(line, "watching") {
-				list.isOutdated.Store(true)
+		run := simulate(t, servers, shipped(t, name), asRelease("2.5.1"), func(o *chaos.Options) {
+			o.Notify = func(line string) {
+				if strings.Contains(line, "watching") {
+					list.isOutdated.Store(true)
+				}
 			}
-		}
-	})
+		})
 
-	expectVerdict(t, run, "metadata", reports.Fail, invariant.HiddenAfterSnapshot)
-	NewWithT(t).Expect(run.Exit).To(Equal(reports.ExitExpected), "%s", console(run))
+		expectVerdict(t, run, "metadata", reports.Fail, code)
+		NewWithT(t).Expect(run.Exit == reports.ExitExpected).To(Equal(code == invariant.HiddenAfterSnapshot), "%s", console(run))
+	}
 }
