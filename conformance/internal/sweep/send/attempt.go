@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/fixtures/session"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
@@ -148,11 +149,8 @@ func (a *Attempt) Wait(ctx context.Context, kind string) {
 	switch {
 	case kind == testcase.Reload:
 		poll.Sleep(ctx, reloadTime)
-	case a.visibility == afterConfigCache:
-		a.catchUp(ctx, distinctPause)
-		if !a.run.awaitConfigCache(ctx) {
-			a.discard(unseenWrites)
-		}
+	case a.visibility == afterConfigCache && a.pace == LongWaits:
+		a.catchUp(ctx, client.VisibleWithin())
 	case a.pace == LongWaits && a.visibility != atOnce:
 		a.run.waitOutVisibility(ctx)
 	case a.pace == LongWaits:
@@ -167,7 +165,12 @@ func (a *Attempt) Wait(ctx context.Context, kind string) {
 
 // catchUp waits for the least time, and then until the server shows the writes so far.
 func (a *Attempt) catchUp(ctx context.Context, least time.Duration) {
+	since := time.Now()
 	areVisible := a.run.awaitEarlierWrites(ctx, least)
+	if a.visibility == afterConfigCache {
+		areVisible = areVisible && a.run.awaitConfigCache(ctx, since)
+	}
+
 	if !areVisible {
 		a.discard(unseenWrites)
 	}

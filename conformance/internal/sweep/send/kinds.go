@@ -14,7 +14,7 @@ type visibility int
 const (
 	afterPause visibility = iota
 	atOnce
-	afterConfigCache // for the shared states of the AI registry, on which the answers to many cases depend
+	afterConfigCache // see config_cache.go
 )
 
 // effect says what has become of the write of an attempt.

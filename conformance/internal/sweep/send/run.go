@@ -61,6 +61,7 @@ type Run struct {
 	clientsMu sync.Mutex
 	clients   map[clientKey]*wire.HTTPClient
 
+	configCache configCache
 	// earlierReads has the results that readOneBefore shares.
 	earlierReads sync.Map
 
@@ -84,7 +85,7 @@ func NewRun(target *fixtures.Target, d *testcase.Deployment, oracle *judge.Oracl
 		Line: d.Line, Deployment: d, Oracle: oracle, Answers: answers, Target: target,
 		space: newID(), secret: strings.ToLower(rand.Text()),
 		turns: client.NewTurns(mostRequests), places: make(chan struct{}, places), alone: make(chan struct{}, 1),
-		clients: map[clientKey]*wire.HTTPClient{},
+		clients: map[clientKey]*wire.HTTPClient{}, configCache: configCache{turn: make(chan struct{}, 1)},
 	}
 }
 
@@ -260,7 +261,7 @@ func (a *Attempt) createShared(ctx context.Context, state sharedState, steps []t
 		a.Variables["space"] = a.Variables["id"]
 	}
 	a.chooseNamespace(state.area)
-	if state.area.IsUnrecorded && state.area.InDatabase {
+	if readsConfigCache(state.area) {
 		a.visibility = afterConfigCache
 	}
 
@@ -327,6 +328,9 @@ func (a *Attempt) attemptOnce(ctx context.Context, c *testcase.Case, record func
 	own.origin = c.Origin
 	if c.Schedule == testcase.Alone && !c.Sends(showsLate) { // the pauses of cases that run alone would add up
 		own.visibility = atOnce
+	}
+	if readsConfigCache(c.Route.Area) {
+		own.visibility = afterConfigCache
 	}
 	own.tokens = a.tokens
 	own.chooseNamespace(c.Route.Area)

@@ -60,6 +60,7 @@ func (a *Attempt) makeTries(ctx context.Context, c *testcase.Case, count int) []
 		t.errorsOf = c
 		t.place = a.place
 		t.origin = a.origin
+		t.visibility = a.visibility
 		t.sent = slices.Clone(a.sent)
 
 		a.run.turnsFor(ctx, c.Route).AwaitRoom()

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/operations/compare"
 	"github.com/nacos-tck/nacos-tck/operations/testcase"
@@ -36,26 +35,4 @@ func (r *Run) AwaitStorage(ctx context.Context) (areShown func() bool) {
 	}
 	poll.Until(ctx, showTime, time.Second, areShown)
 	return areShown
-}
-
-// awaitConfigCache publishes a configuration, and waits until the server serves it. It returns false if the server is too slow.
-//
-// The AI registry keeps its content in configurations, and reads them from the cache, also to change them. A server that has just
-// started fills that cache seconds late, and a write then undoes the write before it for good.
-func (r *Run) awaitConfigCache(ctx context.Context) (isCurrent bool) {
-	a := r.NewAttempt(BriefWaits)
-	a.Cleanup = testcase.NoUndo
-	a.Variables["space"] = a.Variables["id"] // no list of a case shows it
-	a.Variables["content"] = newID()
-
-	published := a.Send(ctx, r.Line.Steps["publish"], nil)
-	if !published.Acknowledged() {
-		return !published.IsMissing() // the cases of that route report a refusal
-	}
-
-	poll.Until(ctx, client.RequestTimeout, briefPause, func() bool {
-		isCurrent = strings.Contains(a.Send(ctx, r.Line.Steps["get-config"], nil).Body, a.Variables["content"])
-		return isCurrent
-	})
-	return isCurrent
 }
