@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/operations"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // The checks for users with narrow rights. Only a baseline judges them.
@@ -119,6 +120,11 @@ func rightsCasesOf(base *Case) []*Case {
 	all := []*Case{enough, base.withRights(MissingRightCheck, "with only the right "+otherAction+" on "+resource, otherAction, resource)}
 	if len(near) > 0 {
 		all = append(all, base.withRights(MissingRightCheck, "with rights on similar resources", "rw", near...))
+	}
+
+	// The items of the AI registry have no group, and the right on all groups does not show which group Nacos assumes for them.
+	if inGroup := strings.Replace(resource, ":*:ai/", ":"+api.DefaultGroup+":ai/", 1); inGroup != resource {
+		all = append(all, base.withRights(EnoughRightsCheck, "with only the right "+action+" on "+inGroup, action, inGroup))
 	}
 
 	// A request that names its namespace twice does not show which of the two fields decides.

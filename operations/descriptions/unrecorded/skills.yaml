@@ -18,14 +18,21 @@ parameters:
     filler: filler.md # only the last file with a name is stored
     ordinary: "{name}/SKILL.md|---\nname: {name}\ndescription: {word}\n---\nThe {word} text, 中文|{name}/references/{word}.md|{word}"
     valid: ["SKILL.md|---\nname: {name}\ndescription: flat\nversion: 0.0.2\n---\nText"]
-    malformed: [no archive, "a.md|a"]
+    malformed: [no archive, "a.md|a", "{name}/SKILL.md|---\nname: {name}\ndescription: no text\n---\n"]
   archives:
     as: {all: "file:"}
     ordinary: "{archive}|broken/SKILL.md|no name"
     malformed: [no archive]
   skillCard:
     ordinary: '{"name":"{name}","description":"{word}","skillMd":"The {word} card","resource":{"a":{"name":"a.md","type":"references","content":"{word}"}}}'
-    malformed: [<absent>, "{", "{}"]
+    malformed:
+      - <absent>
+      - "{"
+      - "{}"
+      # Each of these lacks one part.
+      - '{"name":"{name}","skillMd":"The card"}'
+      - '{"name":"{name}","description":"{word}"}'
+      - '{"name":"{name}","description":"{word}","skillMd":"---\nname: {name}\n---\n"}'
   commitMsg: {ordinary: "{word} message", valid: [<absent>]}
   version: {ordinary: 0.0.1, valid: [<absent>], twin: 0.0.2}
   targetVersion: {valid: [2.0.0], malformed: [x]}
