@@ -3,7 +3,10 @@
 package main
 
 import (
+	"cmp"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -12,6 +15,9 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
+
+// cacheOfUser is read before TestMain names an empty directory. Go would take that for its build cache, and compile all dependencies again.
+var cacheOfUser, _ = os.UserCacheDir()
 
 // TestReleasedManualStillWorks keeps the promise to programs and scripts: what the manual of the release shows keeps working.
 // Never adapt its files to new names.
@@ -37,6 +43,7 @@ func TestReleasedManualStillWorks(t *testing.T) {
 
 	t.Run("Go examples", func(t *testing.T) {
 		examples := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-ldflags=-s", "./testdata/"+r.commit+"/examples")
+		examples.Env = append(os.Environ(), "GOCACHE="+cmp.Or(os.Getenv("GOCACHE"), filepath.Join(cacheOfUser, "go-build")))
 		if output, err := examples.CombinedOutput(); err != nil {
 			t.Errorf("%v:\n%s", err, output)
 		}
