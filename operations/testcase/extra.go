@@ -40,7 +40,7 @@ func (l *Line) ExtraCases(known []*Case) []*Case {
 }
 
 // badSettings returns each described change of the server with an invalid value. A server has other code for the value of each
-// setting. Only an input that the undo sets back gets such a value.
+// setting, but all booleans share theirs. Only an input that the undo sets back gets such a value.
 func badSettings(known []*Case) (all []*Case) {
 	r := known[0].Route
 	isSent := map[string]bool{}
@@ -51,6 +51,9 @@ func badSettings(known []*Case) (all []*Case) {
 			c.ForRequest = operations.Variables{key: invalidValue}
 
 			request := fmt.Sprint(c.State, r.Request(c.ForRequestAndReads.And(c.ForRequest)).FieldsIn(""))
+			if isBoolean(r.Area.Expand("{"+key+"}", c.ForRequestAndReads)) {
+				request = "a boolean as " + key
+			}
 			if c.Cleanup == NoUndo || c.Class == Malformed || c.Class == ByCaller || isSent[request] {
 				continue
 			}
@@ -65,6 +68,8 @@ func badSettings(known []*Case) (all []*Case) {
 	}
 	return all
 }
+
+func isBoolean(value string) bool { return value == "true" || value == "false" }
 
 // restoredInputs returns the parameters of a route to which its undo gives other values.
 func restoredInputs(r *operations.Route) (keys []string) {
