@@ -100,7 +100,7 @@ func (r Result) hasMet(d Difference, x Exchange) bool {
 	case a.After.Class == AnswerSuccess && a.IsOfCaller:
 		return r.showsOnlyForbiddenRequest()
 	case a.After.Class == AnswerSuccess:
-		return r.Fault == WronglyAccepted
+		return r.Fault == WronglyAccepted || (d.impact() == AccessAllowed && r.showsOnlyForbiddenRequest())
 	}
 
 	// The server has a new error, so the check must have got the same text.

@@ -18,6 +18,8 @@ func TestAChangedAnswerExplainsOnlyTheChecksThatHaveMetIt(t *testing.T) {
 	entry := changed("Get", "Get", "[e]", "1", "0")
 	failure := status("Put", 200, 500)
 	lostGuard := status("Put", 400, 200)
+	lostProtection := edited(status("Put", 500, 200), func(d *Difference) { d.Answer.IsProtected = true })
+	ofAccess := Result{Impact: OtherChange, IsAboutAccess: true, Evidence: answered("Put", 200, "")}
 
 	read := func(reason string) Result {
 		return Result{Impact: OtherChange, Reason: reason, Evidence: answered("Get", 0, "")}
@@ -47,6 +49,8 @@ func TestAChangedAnswerExplainsOnlyTheChecksThatHaveMetIt(t *testing.T) {
 		"only a new wording":          {edited(status("Put", 500, 500), ofWording), wrote(OtherFault, 500, "it has failed"), false},
 		"an expected refusal":         {lostGuard, wrote(WronglyAccepted, 200, ""), true},
 		"no expected refusal":         {lostGuard, wrote(WrongContent, 200, ""), false},
+		"a write of a built-in item":  {lostProtection, ofAccess, true},
+		"a write of another item":     {lostGuard, ofAccess, false},
 		"a check without a verdict":   {entry, Result{Impact: NoVerdict, Evidence: answered("Get", 0, "")}, false},
 		"a check with a worse impact": {entry, Result{Impact: AccessAllowed, Evidence: answered("Get", 0, "")}, false},
 	} {
