@@ -32,7 +32,8 @@ type layout struct {
 	details int
 }
 
-// layouts become shorter from row to row. None leaves out a warning, or what the run has not covered, so a run can exceed its screens.
+// layouts become shorter from row to row. None leaves out a warning, one of the first ten findings, or what the run has not covered.
+// So a run can exceed its screens.
 var layouts = []layout{
 	{findings: 20, examples: 20, explained: 3, details: 3},
 	{findings: 20, examples: 20, explained: 1, details: 3},
@@ -42,8 +43,6 @@ var layouts = []layout{
 	{findings: 20, examples: 3},
 	{findings: 10, examples: 3},
 	{findings: 10, examples: 1},
-	{findings: 7, examples: 1},
-	{findings: 5, examples: 1},
 }
 
 type console struct {
