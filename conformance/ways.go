@@ -183,7 +183,7 @@ func (w *runWays) findAndCleanUp(ctx context.Context, s *side) api.Ways {
 	cleaner := fixtures.NewCleaner(ctx, 0, s.source.Target().All()...)
 	defer func() { s.noteCleanup(cleaner.Finish()) }()
 
-	patient := *w
+	patient := runWays{options: w.options}
 	patient.options.ShowTime = client.LoadTime // the server may have just started
 	return patient.find(ctx, newEnvironment(s.source, nil))
 }
