@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/harm"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 // storingSource is a server that the test only plans for.
@@ -21,6 +22,7 @@ func (s storingSource) IsDisposable() bool                 { return s.isStarted 
 func (s storingSource) Database() (isOfUser, isOfRun bool) { return s.hasUsersDatabase, s.hasOwnSchema }
 
 func TestUnrecordedAreasNeedStorageOfTheRun(t *testing.T) {
+	testenv.Repetitive(t)
 	external := harm.Deployment{EmbeddedStorage: harm.No}
 	for name, test := range map[string]struct {
 		source  storingSource

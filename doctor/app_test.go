@@ -12,6 +12,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -160,6 +161,7 @@ const (
 
 // TestDataIDsAreThoseOfRealApplications has what applications of these releases have requested from a real server.
 func TestDataIDsAreThoseOfRealApplications(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	server := refserver.RunT(t)
 	const lists = "spring.cloud.nacos.config: {group: G, file-extension: yaml, shared-configs: [{data-id: sh.yaml}]}\n"

@@ -5,10 +5,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 func TestListOfPlan(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	for _, test := range []struct{ args, runs, leftOut string }{
 		{"list", "heartbeat\n", "its tier is strict; --tier strict runs it\n"},

@@ -130,6 +130,7 @@ func TestReleasedSnapshotWithContentsIsRestored(t *testing.T) {
 }
 
 func TestReleasedSnapshotWithHashesRestoresAllButContents(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	eachReleased(t, "snapshots", func(t *testing.T, dir string) {
 		g := NewWithT(t)

@@ -12,6 +12,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/upgrade/plan"
 )
@@ -30,6 +31,7 @@ func check(t *testing.T, args ...string) (output string, err error) {
 }
 
 func TestTheRecommendedPathPassesWithItsRunbook(t *testing.T) {
+	testenv.Repetitive(t)
 	for _, path := range [][2]string{{"1.4.8", "2.0.4"}, {"2.0.4", "2.5.1"}, {"1.4.8", "2.5.1"}, {"1.4", "2.5"}} {
 		g, dir := NewWithT(t), filepath.Join(t.TempDir(), "new")
 		output, err := check(t, "--from", path[0], "--to", path[1])
