@@ -279,7 +279,7 @@ func TestACaseThatWasNeverSentIsNotCompared(t *testing.T) {
 	g := NewWithT(t)
 	compared := run.Checks[slices.IndexFunc(run.Checks, func(c reports.CheckResult) bool { return c.ID == reads })].Baseline
 	g.Expect(compared.NotSent).To(BeNumerically(">", compared.Compared))
-	g.Expect(run.Statements).To(ContainElement(HaveField("Text", ContainSubstring("%d cases that could not be sent", compared.NotSent))))
+	g.Expect(run.Statements).To(ContainElement(HaveField("Text", ContainSubstring("%d requests that could not be sent", compared.NotSent))))
 }
 
 func TestAMissingReadHidesNoWrongList(t *testing.T) {
