@@ -49,9 +49,10 @@ func declaring(parts ...string) func(*chaos.Options) {
 	return func(o *chaos.Options) { o.Unsupported = parts }
 }
 
-// requestsOfParts has the requests that a server without a part refuses.
+// requestsOfParts has the requests that a server without a part refuses. The first row also has the requests without a query, because
+// a run moves refused parameters into a form.
 var requestsOfParts = []struct{ part, requests string }{
-	{fixtures.HTTPv1, `^POST \S+/ns/instance .*(trial-v1|-v1|tck-ways|-registered)`},
+	{fixtures.HTTPv1, `^POST \S+/ns/instance ($|.*(trial-v1|-v1|tck-ways|-registered))`},
 	{fixtures.GRPC, `^InstanceRequest `},
 	{fixtures.PersistentInstances, `^POST \S+/ns/instance .*ephemeral=false`},
 	{fixtures.UncheckedInstances, `^PUT \S+/ns/cluster `},

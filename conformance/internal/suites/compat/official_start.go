@@ -14,7 +14,7 @@ import (
 
 var (
 	firstComes = change{
-		"first-comes", "first-came", []string{"instance"}, "Subscribers that come before the first instance do not learn of it",
+		"first-comes", "first-came", []string{"instance"}, "Subscribers do not learn of a new instance",
 	}
 	secondCloses = change{
 		"second-closes", "second-closed", []string{"instance"}, "Subscribers do not learn that a provider has closed its connection",
