@@ -30,11 +30,14 @@ func findWays(ctx context.Context, hasLoadOverHTTP bool, sources ...fixtures.Sou
 	}
 
 	found := ways.Find(ctx, &first, options)
-	for _, source := range sources {
-		source.Target().Ways = api.Ways{Form: found.Form}
-		source.Target().Undo.Adjust(found.Form)
-	}
 	sources[0].Target().Ways = found
+	sources[0].Target().Undo.Adjust(found.Form)
+
+	for _, source := range sources[1:] {
+		form := found.Form.WithoutMoves(unprovenMoves(ctx, source, first.API, found.Form))
+		source.Target().Ways = api.Ways{Form: form}
+		source.Target().Undo.Adjust(form)
+	}
 
 	// If one server needs the default names, both get them.
 	for _, needing := range sources {
@@ -45,6 +48,17 @@ func findWays(ctx context.Context, hasLoadOverHTTP bool, sources ...fixtures.Sou
 			}
 		}
 	}
+}
+
+// unprovenMoves is ways.UnprovenMoves for a further server of a pair.
+func unprovenMoves(ctx context.Context, source fixtures.Source, version *api.Version, form api.Form) []string {
+	if source.IsDisposable() || len(form.RoutesWithMoves()) == 0 {
+		return nil
+	}
+
+	target := *source.Target()
+	target.API = version
+	return ways.UnprovenMoves(ctx, &target, ways.Options{Instances: mayRegister(ctx, &target)}, form)
 }
 
 func usesHTTP(s *scenario.Scenario) bool {

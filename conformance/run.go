@@ -4,15 +4,12 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/match"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/suites"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/suites/auth"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/suites/cluster"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/decision/suspect"
@@ -21,7 +18,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/ways"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/reports/changes"
-	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // Options say what to test and on which server.
@@ -206,6 +202,9 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 	cleaner := fixtures.NewCleaner(ctx, 0, o.Source.Target().All()...)
 	announced := announceWarmUp(o.Observer)
 	env.ways = o.waysForWarmUp()
+	if !env.IsDisposable() {
+		env.unproven = o.formOfComparison().RoutesWithMoves()
+	}
 	warm := env.warmUp(ctx, env.withAPI(o.Source.Target()))
 	if err := d.refusalAfter(warm, o); err != nil && ctx.Err() == nil {
 		announced.Stop()
@@ -216,6 +215,9 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 	env.probeFeatures(o)
 	announced.Stop()
 
+	if len(env.unproven) > 0 {
+		env.unproven = unprovenMoves(ctx, env, allowedWrites(env, o, plan, d), o.formOfComparison())
+	}
 	if o.ways == nil {
 		o.ways = findWays(ctx, env, o, plan, d, warm)
 		o.ways.earlier = tryEarlierSetUps(ctx, env, o)
@@ -223,9 +225,9 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 	}
 	env.ways = o.ways.used
 	env.waysOfScenario = o.ways.forScenarios(env, o, d)
-	o.Source.Target().Undo.Adjust(o.ways.forms.current().Form) // a repetition can have another server
+	o.Source.Target().Undo.Adjust(env.safe(o.ways.forms.current()).Form) // a repetition can have another server
 	if o.Keep != nil {
-		o.Keep.file.Ways = env.ways
+		o.Keep.file.Ways = env.safe(env.ways)
 	}
 
 	reach := findReach(ctx, env, o, d.risks, plan.Record())
@@ -244,10 +246,11 @@ func runPlan(ctx context.Context, o Options) (*reports.Log, *engine.Plan[*fixtur
 	}
 
 	planned := plan.Record()
-	found := o.ways.forms.current()
+	found := env.safe(o.ways.forms.current())
 	o.Header = describe(o, warm)
 	named := requirements.DefectStatements(versionToExcuse(o), defectsToName(o, defects, planned))
 	o.Header.Statements = slices.Concat(reach.statements(), o.Header.Statements, named, d.risks.statements(plan), ways.Statements(found))
+	o.Header.Statements = append(o.Header.Statements, ways.UnprovenStatements(env.unproven)...)
 	o.Header.Ways = ways.Record(found)
 	if generated != nil {
 		generated.Select(planned)
@@ -283,87 +286,4 @@ func confirmerFor(ctx context.Context, o Options, generated *sweep.Sweep) func(*
 		}
 		confirm(ctx, o, log)
 	}
-}
-
-// environment provides the servers of a source to scenarios.
-type environment struct {
-	fixtures.Source
-	sdk  fixtures.SDK
-	api  func() *api.Version
-	ways api.Ways
-	// waysOfScenario replaces ways in Lease. It may be nil.
-	waysOfScenario func(ctx context.Context, scenario string) (api.Ways, error)
-	// forbidsInstances leaves out the warm-up and the marker, which register instances outside the scenarios.
-	forbidsInstances bool
-	// leasing is full while a cluster may be starting or closing. Waiting for a mutex would stop virtual time, which both need.
-	leasing chan struct{}
-}
-
-func newEnvironment(source fixtures.Source, sdk fixtures.SDK) environment {
-	return environment{
-		Source: source, sdk: sdk, leasing: make(chan struct{}, 1),
-		api: sync.OnceValue(func() *api.Version { return fixtures.HTTPAPI(source) }),
-	}
-}
-
-func (e environment) Lease(ctx context.Context, scenario string, class engine.Class) (*fixtures.Target, func(), error) {
-	if e.waysOfScenario != nil {
-		own, err := e.waysOfScenario(ctx, scenario)
-		if err != nil {
-			return nil, nil, err
-		}
-		e.ways = own
-	}
-
-	if cluster.HasScenario(scenario) {
-		return e.leaseCluster(ctx)
-	}
-	needsLogin := auth.HasScenario(scenario) || sweep.NeedsLogin(scenario)
-	if source, starts := e.Source.(fixtures.AuthenticationSource); starts && needsLogin {
-		return e.leaseWithAuthentication(ctx, source, scenario)
-	}
-	if !class.ChangesWholeTarget() || !e.CanStartNew() {
-		return e.withAPI(e.Target()), func() {}, nil
-	}
-	target, stop, err := e.startFor(ctx, scenario)
-	if err != nil {
-		return nil, nil, engine.Untestable("a separate server is needed: %w", err)
-	}
-	target = e.withAPI(target)
-	e.warmUp(ctx, target)
-	return target, stop, nil
-}
-
-// withAPI returns the target with the version of the API, the ways and the client library that the run uses.
-func (e environment) withAPI(target *fixtures.Target) *fixtures.Target {
-	with := *target
-	with.API = e.api()
-	with.SDK = e.sdk
-	with.Ways = e.ways
-	return &with
-}
-
-// setUpSupport is that of HTTP, unless the run has found another way.
-func (e environment) setUpSupport() engine.Support {
-	if e.ways.Choose(api.Register, e.api().Name) != e.api().Name {
-		return engine.Answered
-	}
-	return e.Feature(fixtures.HTTP)
-}
-
-func (e environment) FeatureAnswer(name string) string {
-	if name == client.FeatureSetUp {
-		name = fixtures.HTTP
-	}
-	if s, ok := e.Source.(interface{ FeatureAnswer(string) string }); ok {
-		return s.FeatureAnswer(name)
-	}
-	return ""
-}
-
-func (e environment) Feature(name string) engine.Support {
-	if name == client.FeatureSetUp {
-		return e.setUpSupport()
-	}
-	return engine.Support(e.Source.Feature(name))
 }

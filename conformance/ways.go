@@ -40,6 +40,24 @@ func (o Options) waysForWarmUp() api.Ways {
 	return api.Ways{Form: api.ClientForm}
 }
 
+// formOfComparison returns the form that the scenarios of both builds should get. It has no adjustments in a run that compares nothing.
+func (o Options) formOfComparison() api.Form {
+	switch {
+	case o.Baseline == nil:
+		return api.ClientForm
+	case o.ways != nil:
+		return o.ways.forms.current().Form
+	}
+	return o.Baseline.file.Ways.Form
+}
+
+// unprovenMoves returns the value for environment.unproven.
+func unprovenMoves(ctx context.Context, env environment, allowed ways.Options, form api.Form) []string {
+	allowed.Has = env.has
+	allowed.IsDisposable = env.IsDisposable()
+	return ways.UnprovenMoves(ctx, env.withAPI(env.Target()), allowed, form)
+}
+
 // findWays returns the ways for a main run. With a baseline they are the ways of the baseline, so that both builds get the same requests.
 func findWays(ctx context.Context, env environment, o Options, plan *engine.Plan[*fixtures.Target], d deployment, warm warmth) *runWays {
 	w := &runWays{options: allowedWrites(env, o, plan, d)}
@@ -66,6 +84,9 @@ func findWays(ctx context.Context, env environment, o Options, plan *engine.Plan
 func (w *runWays) find(ctx context.Context, env environment) api.Ways {
 	o := w.options
 	o.Has = env.has
+	if o.Form != nil {
+		o.Form = new(o.Form.WithoutMoves(env.unproven))
+	}
 	return ways.Find(ctx, env.withAPI(env.Target()), o)
 }
 
@@ -185,7 +206,10 @@ func (w *runWays) findAndCleanUp(ctx context.Context, s *side) api.Ways {
 
 	patient := runWays{options: w.options}
 	patient.options.ShowTime = client.LoadTime // the server may have just started
-	return patient.find(ctx, newEnvironment(s.source, nil))
+
+	env := newEnvironment(s.source, nil)
+	env.unproven = unprovenMoves(ctx, env, patient.options, w.used.Form)
+	return patient.find(ctx, env)
 }
 
 // checkFor prefers the check for the version of the way.

@@ -93,7 +93,9 @@ func (c *console) explain(p Problem) {
 func (c *console) explainFirstCheck(p Problem) {
 	check := p.Checks[0]
 	c.items(p)
-	if len(check.Evidence) > 0 && !check.Blocked { // otherwise the cause is not what the requirement is about
+
+	// The cause of a blocked check is not what its requirement is about, and all checks of clients have the same requirement.
+	if len(check.Evidence) > 0 && !check.Blocked && !check.isOfClient() {
 		c.field("requires", check.Sentence)
 		if check.Expected != "" {
 			c.field("expected", check.Expected)
@@ -227,7 +229,7 @@ func expectationReason(check CheckResult) string {
 
 // evidence returns the first and the last events of the evidence. The decisive response is shown in several lines.
 func evidence(check CheckResult, width int) []string {
-	const most, mostLinesOfRequest = 6, 10
+	const most, mostLinesOfRequest, linesOfCause = 6, 10, 4
 	events := check.Evidence
 	decisive := decisiveEvent(check)
 	var lines []string
@@ -245,7 +247,9 @@ func evidence(check CheckResult, width int) []string {
 		case i == decisive && check.deviates() && check.Deviation.Kind == Refused: // any part of the request can be the cause
 			lines = append(lines, describe(event, check.Reason, width, mostLinesOfRequest, 4)...)
 		case i == decisive:
-			lines = append(lines, describe(event, check.Reason, width, 1, 4)...)
+			lines = append(lines, describe(event, check.Reason, width, linesOfCause, 4)...)
+		case i == 0:
+			lines = append(lines, describe(event, check.Reason, width, linesOfCause, 1)...)
 		default:
 			lines = append(lines, describe(event, check.Reason, width, 1, 1)...)
 		}

@@ -2,6 +2,7 @@ package reports
 
 import (
 	"cmp"
+	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -26,6 +27,8 @@ type cause struct {
 	verdict Verdict
 	kind    DeviationKind
 	text    string
+	// afterWrite is only set for wrong data.
+	afterWrite string
 }
 
 func (d Deviation) cause() cause {
@@ -33,6 +36,23 @@ func (d Deviation) cause() cause {
 		return cause{kind: d.Kind}
 	}
 	return cause{kind: d.Kind, text: d.Text}
+}
+
+// sharedCause returns what a check with a deviation must have in common with others to be in their finding.
+//
+// The same wrong data after other writes has other causes: an instance that stays after its deregistration, one that outlasts its
+// heartbeats, and an empty service that is never removed all "stay listed".
+func (c CheckResult) sharedCause() cause {
+	shared := c.Deviation.cause()
+	if c.hasWrongData() {
+		shared.afterWrite = c.Deviation.AfterWrite
+	}
+	return shared
+}
+
+func (c CheckResult) hasWrongData() bool {
+	kind := c.Deviation.Kind
+	return (kind == MissingEntry || kind == WrongContent) && !c.isOfClient() && c.Code != CaseDiffers
 }
 
 // leastSharing returns how many requirements must share the deviation of a check to be one finding.
@@ -43,6 +63,8 @@ func (c CheckResult) leastSharing() int {
 		return 1
 	case c.isOfClient(): // one requirement has all clients, so its headline says little
 		return 1
+	case k == Accepted, k == WrongTime: // each requirement is about another validation or another timer
+		return math.MaxInt
 	case k == WrongError: // says little about any of the requirements
 		return 2
 	case k == MissingMessage: // the deviation names the change that the message was for
@@ -58,7 +80,7 @@ func causes(checks []CheckResult) []cause {
 	concerned := map[cause]map[string]bool{}
 	for _, c := range checks {
 		if c.deviates() {
-			addRequirement(concerned, c.Deviation.cause(), c)
+			addRequirement(concerned, c.sharedCause(), c)
 		}
 	}
 	neededByClients := routesOfClients(checks)
@@ -74,8 +96,8 @@ func causes(checks []CheckResult) []cause {
 			all[i] = cause{verdict: Fail, text: c.RefusedForm.Title}
 		case c.deviates() && c.Deviation.Kind == MissingRoute && neededByClients[c.Deviation.Route]: // a long list would hide them
 			all[i] = cause{kind: MissingRoute, text: "of clients"}
-		case c.deviates() && len(concerned[c.Deviation.cause()]) >= c.leastSharing():
-			all[i] = c.Deviation.cause()
+		case c.deviates() && len(concerned[c.sharedCause()]) >= c.leastSharing():
+			all[i] = c.sharedCause()
 		case c.Verdict == Fail:
 			all[i] = cause{status: c.Expectation.Status, verdict: Fail, text: c.Requirement}
 		default:

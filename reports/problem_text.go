@@ -45,6 +45,9 @@ func (p Problem) title() string {
 	case isShared, first.isOfClient():
 		common := *first.Deviation
 		common.Subject = p.subject()
+		if write := first.sharedCause().afterWrite; write != "" {
+			return common.sentence() + ", after " + write
+		}
 		return common.sentence()
 	}
 	return first.title()
@@ -53,14 +56,19 @@ func (p Problem) title() string {
 // subject names the requests of all checks: "Registrations and deregistrations". It is empty if their deviation has no subject.
 func (p Problem) subject() string {
 	subjects := byFrequency(p.count(func(d Deviation) []string { return []string{withFirst(d.Subject, unicode.ToLower)} }))
-	if len(subjects) > mostNamed {
-		subjects = append(subjects[:mostNamed-1], fmt.Sprintf("%d other kinds of requests", len(subjects)-mostNamed+1))
-	}
-	return capitalize(plaintext.JoinWithAnd(subjects))
+	return capitalize(plaintext.JoinWithAnd(firstOf(subjects, "kinds of requests")))
 }
 
 // mostNamed is the number of routes or kinds of requests that a title names.
 const mostNamed = 3
+
+// firstOf replaces the end of a long list by its length.
+func firstOf(names []string, things string) []string {
+	if len(names) <= mostNamed {
+		return names
+	}
+	return append(names[:mostNamed-1:mostNamed-1], fmt.Sprintf("%d other %s", len(names)-mostNamed+1, things))
+}
 
 // listOr returns a few names, or else their number.
 func listOr(names []string, things string) string {

@@ -31,26 +31,17 @@ func markRefusedNulls(checks []CheckResult, events []Event) {
 			all = append(all, found)
 		}
 	}
-
-	for _, same := range lists.GroupBy(all, func(n RefusedNulls) string { return n.Type }) {
-		joined := same[0]
-		for _, n := range same[1:] {
-			joined.Properties = slices.Concat(joined.Properties, n.Properties)
-		}
-		joined.Properties = slices.Compact(slices.Sorted(slices.Values(joined.Properties)))
-		joined.mark(checks, events)
+	if len(all) == 0 {
+		return
 	}
-}
 
-func (n RefusedNulls) mark(checks []CheckResult, events []Event) {
-	form := &RefusedForm{
-		Title:  fmt.Sprintf("`null` in %s of %s is not understood; the same request works without it", strings.Join(n.Properties, " or "), n.Type),
-		Routes: []string{n.Type}, Refused: n.Refused, Accepted: n.Accepted,
-	}
+	slices.SortStableFunc(all, func(a, b RefusedNulls) int { return strings.Compare(a.Type, b.Type) })
+	form := formOfNulls(all)
 
 	firstSent := map[string]Event{}
 	for _, e := range events {
-		if _, isKnown := firstSent[e.Timeline]; !isKnown && e.Kind == KindRequest && n.areIn(e) {
+		_, isKnown := firstSent[e.Timeline]
+		if !isKnown && e.Kind == KindRequest && slices.ContainsFunc(all, func(n RefusedNulls) bool { return n.areIn(e) }) {
 			firstSent[e.Timeline] = e
 		}
 	}
@@ -65,6 +56,29 @@ func (n RefusedNulls) mark(checks []CheckResult, events []Event) {
 			checks[i].RefusedForm = form
 		}
 	}
+}
+
+// formOfNulls returns one form for all types of requests: a server that fails on null in one of them usually parses the others alike.
+func formOfNulls(all []RefusedNulls) *RefusedForm {
+	form := &RefusedForm{Refused: all[0].Refused, Accepted: all[0].Accepted}
+
+	var types, everywhere []string
+	for _, same := range lists.GroupBy(all, func(n RefusedNulls) string { return n.Type }) {
+		var properties []string
+		for _, n := range same {
+			properties = append(properties, n.Properties...)
+		}
+		slices.Sort(properties)
+		properties = slices.Compact(properties)
+
+		types = append(types, same[0].Type)
+		everywhere = append(everywhere, properties...)
+		form.Routes = append(form.Routes, same[0].Type+" with null in "+strings.Join(properties, " or "))
+	}
+
+	form.Title = fmt.Sprintf("`null` in %s of %s is not understood; the same request works without it",
+		strings.Join(firstOf(lists.Unique(everywhere), "properties"), " or "), strings.Join(firstOf(types, "types of requests"), " or "))
+	return form
 }
 
 // areIn reports whether an event is a request with one of the nulls.

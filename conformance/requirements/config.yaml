@@ -26,6 +26,13 @@ requirements:
     window: soon
     sources: [spec config-consistency-dump-visibility §4, "measured on 1.4.8, 2.5.1 and 3.0.3: about 0.1 s"]
 
+  - id: config.null-properties
+    description: The server should take null for an optional property of a request for configurations over gRPC, as Rust and C# send it.
+    violation: A request for configurations over gRPC has no effect if an optional property is null
+    expected: the configuration is published, read, and reported to a listener
+    variants: [grpc]
+    sources: [measured on 2.5.1 and 3.2.2]
+
   - id: config.not-found
     description: The server must tell a client that a configuration does not exist, in another way than it reports errors.
     violation: Reading a configuration that does not exist does not give the not-found response

@@ -292,9 +292,9 @@ requirements:
     sources: [measured on 2.5.1 and 3.2.2]
 
   - id: naming.lifecycle.null-properties
-    description: The server should take null for an optional property of a registration or a deregistration over gRPC, as Go, Rust and C# send it.
-    violation: A registration or deregistration over gRPC has no effect if an optional property is null
-    expected: the instance is registered and deregistered
+    description: The server should take null for an optional property of a request for instances over gRPC, as Go, Rust and C# send it.
+    violation: A request for instances over gRPC has no effect if an optional property is null
+    expected: the instance is registered, found by a query and a subscription, and deregistered
     variants: [grpc]
     sources: [measured on 2.5.1 and 3.2.2]
 

@@ -281,6 +281,24 @@ func TestARequestWithoutItsEffectIsNotAccepted(t *testing.T) {
 	})
 }
 
+func TestAReadThatNeedsTheOlderNameOfAParameterIsFound(t *testing.T) {
+	const read = "GET /v3/client/cs/config"
+
+	synctest.Test(t, func(t *testing.T) {
+		target := behindFilter(t, *startInMemory(t, "3.2").Target(), func(w http.ResponseWriter, r *http.Request) bool {
+			isRefused := isRoute(r, read) && !r.URL.Query().Has("group")
+			if isRefused {
+				http.Error(w, oddRefusal, http.StatusBadRequest)
+			}
+			return isRefused
+		})
+		target.API = api.V3
+
+		found := ways.Find(t.Context(), &target, ways.Options{Configs: true})
+		NewWithT(t).Expect(found.Form.Adjustments).To(Equal(map[string][]api.Adjustment{read: {api.GroupAsInV1}}))
+	})
+}
+
 func TestAGivenFormIsKept(t *testing.T) {
 	needsForm := oddServer{registration, oddities[:1]}
 	old, _ := findWith(t, needsForm, ways.Options{})
@@ -294,20 +312,63 @@ func TestAGivenFormIsKept(t *testing.T) {
 	g.Expect(ways.Options{Instances: true}.Lost(old, worse)).To(ContainElement(HaveField("Task", api.Register)))
 }
 
+// The old build needs the parameters of a registration in a form. A build that ignores a form would register without any name.
+func TestARunningBuildGetsTheMovesOfABaselineOnlyIfItNeedsThem(t *testing.T) {
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	needsForm := oddServer{registration, oddities[:1]}
+
+	run := func(server oddServer, o conformance.Options) (exit int, moved int32) {
+		synctest.Test(t, func(t *testing.T) {
+			var count atomic.Int32
+			target := server.start(t, func(r received) {
+				if isRoute(r.Request, registration) && len(r.query) == 0 {
+					count.Add(1)
+				}
+			})
+			target.Undo = undo.NewLog(t.Name())
+
+			o.Source = fixtures.NewRemote(target)
+			o.Header.Line = line
+			o.Options = engine.Options{Select: afterSetUps[:1], Tiers: usualTiers}
+			exit = int(decision.Assemble(record(t, o)).Exit)
+			moved = count.Load()
+		})
+		return exit, moved
+	}
+
+	kept := conformance.NewBaseline()
+	run(needsForm, conformance.Options{Keep: kept})
+	baseline := writeAndRead(t, kept, t.TempDir())
+
+	g := NewWithT(t)
+	exit, moved := run(needsForm, conformance.Options{Baseline: baseline})
+	g.Expect(exit).To(BeZero())
+	g.Expect(moved).To(BeNumerically(">", 0))
+
+	exit, moved = run(oddServer{}, conformance.Options{Baseline: baseline})
+	g.Expect(exit).To(BeZero())
+	g.Expect(moved).To(BeZero())
+}
+
 func TestAllChecksThatMeetARefusedNullAreOneFinding(t *testing.T) {
 	const nulls, cells = "naming.lifecycle.null-properties.grpc", "naming.compat.official-clients."
-	selected := []string{nulls, cells + "go-register", cells + "rust-register", cells + "java2-register"}
+	selected := []string{
+		nulls, "config.null-properties.grpc", cells + "go-register", cells + "rust-register", cells + "rust-publish", cells + "java2-register",
+	}
 
-	// The server takes a request with one of these values for a request about another service, and acknowledges it.
+	// The server takes a request with one of these values for a request about another item, and acknowledges it.
 	ignoring := func(b *behaviour.Behaviour) {
-		b.Mutation.Rewrites = []behaviour.Rewrite{{When: `^InstanceRequest.*"(instanceId|metadata)":null`, Old: `"serviceName":"tck`, New: `"serviceName":"other`}}
+		b.Mutation.Rewrites = []behaviour.Rewrite{
+			{When: `^InstanceRequest.*"(instanceId|metadata)":null`, Old: `"serviceName":"tck`, New: `"serviceName":"other`},
+			{When: `^ConfigPublishRequest.*"casMd5":null`, Old: `"dataId":"tck`, New: `"dataId":"other`},
+		}
 	}
 
 	g := NewWithT(t)
-	g.Expect(runChanged(t, func(*behaviour.Behaviour) {}, nulls).Summary.Verdicts[reports.Pass]).To(Equal(1))
+	g.Expect(runChanged(t, func(*behaviour.Behaviour) {}, selected[:2]...).Summary.Verdicts[reports.Pass]).To(Equal(2))
 
 	run := runChanged(t, ignoring, selected...)
-	g.Expect(notPassed(run)).To(ConsistOf(selected[:3]))
-	g.Expect(titlesOf(run)).To(ConsistOf(HavePrefix("`null` in instance.instanceId or instance.metadata of InstanceRequest")))
-	g.Expect(run.Findings[0].Items).To(ContainElements(ContainSubstring(`"instanceId":null`), "Clients that send the refused form: Go and Rust"))
+	g.Expect(notPassed(run)).To(ConsistOf(selected[:5]))
+	g.Expect(titlesOf(run)).To(ConsistOf(HavePrefix("`null` in casMd5 or instance.instanceId or instance.metadata of ConfigPublishRequest or")))
+	g.Expect(run.Findings[0].Items).To(ContainElements(ContainSubstring(`"casMd5":null`), "Clients that send the refused form: Go and Rust"))
 }

@@ -21,3 +21,28 @@ func TestSleepEndsWithItsContext(t *testing.T) {
 		}
 	})
 }
+
+func TestOnlyRefusalsInARowEndAWait(t *testing.T) {
+	// Each letter is an answer: refused, busy or done. The last one is repeated.
+	for answers, wanted := range map[string]struct {
+		isDone, isRefused bool
+		asked             int
+	}{
+		"r":        {false, true, 4},
+		"rrrbrrrd": {true, false, 8},
+		"b":        {false, false, 11},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			asked := 0
+			isDone, isRefused := UnlessRefused(t.Context(), 10*time.Second, time.Second, func() (bool, bool) {
+				answer := answers[min(asked, len(answers)-1)]
+				asked++
+				return answer == 'd', answer == 'r'
+			})
+
+			if isDone != wanted.isDone || isRefused != wanted.isRefused || asked != wanted.asked {
+				t.Errorf("%s: expected %+v, found %t and %t after %d answers", answers, wanted, isDone, isRefused, asked)
+			}
+		})
+	}
+}

@@ -27,6 +27,8 @@ const (
 	WithCluster   Adjustment = "with-cluster"
 	WithWeight    Adjustment = "with-weight"
 	GroupInName   Adjustment = "group-in-name"
+	GroupAsInV1   Adjustment = "group-as-in-v1"
+	TenantAsInV1  Adjustment = "tenant-as-in-v1"
 
 	WithoutMetadata    Adjustment = "without-metadata"
 	WithoutContentType Adjustment = "without-content-type"
@@ -40,9 +42,19 @@ var (
 	Copies = []Adjustment{AlsoInForm, AlsoInQuery}
 	// Moves are in the order of Copies. They leave a server that ignores the new place without any name.
 	Moves     = []Adjustment{OnlyInForm, OnlyInQuery}
-	Additions = []Adjustment{WithNamespace, WithGroup, WithType, WithCluster, WithWeight, GroupInName}
+	Additions = []Adjustment{WithNamespace, WithGroup, WithType, WithCluster, WithWeight, GroupInName, GroupAsInV1, TenantAsInV1}
 	Removals  = []Adjustment{WithoutMetadata, WithoutContentType, WithoutUserAgent, WithoutModule}
 )
+
+// MoveIn returns the move among the adjustments of a route, or "".
+func MoveIn(adjustments []Adjustment) Adjustment {
+	if at := slices.IndexFunc(adjustments, Adjustment.isMove); at >= 0 {
+		return adjustments[at]
+	}
+	return ""
+}
+
+func (a Adjustment) isMove() bool { return slices.Contains(Moves, a) }
 
 type adjustmentKind int
 
@@ -70,6 +82,8 @@ var adjustments = []adjustmentRow{
 	{WithoutMetadata, ofParameters, "with metadata={}", "without metadata", Request.withoutEmptyMetadata},
 
 	{GroupInName, ofSpelling, "with the group only in groupName", "with serviceName=group@@service", Request.withGroupInName},
+	{GroupAsInV1, ofSpelling, "with the group only in groupName", "with the parameter group of v1", alsoNamed("groupName", "group")},
+	{TenantAsInV1, ofSpelling, "with the namespace only in namespaceId", "with the parameter tenant of v1", alsoNamed("namespaceId", "tenant")},
 	{WithoutContentType, ofSpelling, "with a Content-Type but no body", "without a Content-Type", withoutHeader("Content-Type")},
 	{WithoutUserAgent, ofSpelling, "with the User-Agent of the Go client", "with another User-Agent", withoutHeader("User-Agent")},
 	{WithoutModule, ofSpelling, "with the header Request-Module", "without that header", withoutHeader("Request-Module")},
@@ -125,6 +139,16 @@ func stating(name, value string, isWanted func(Request) bool) func(Request) Requ
 			return r
 		}
 		return r.withDefault(name, value)
+	}
+}
+
+// alsoNamed repeats a parameter of a request for configurations under the name that an older version of the API has for it.
+func alsoNamed(name, older string) func(Request) Request {
+	return func(r Request) Request {
+		if value := r.parameter(name); value != "" && strings.Contains(r.Path, "/cs/") {
+			return r.withDefault(older, value)
+		}
+		return r
 	}
 }
 

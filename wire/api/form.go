@@ -76,6 +76,33 @@ func (f Form) AdjustmentsFor(r Request) []Adjustment {
 // OnlyAdjustments returns the form for requests that need no base: those that have it already, and those of a clean-up.
 func (f Form) OnlyAdjustments() Form { return Form{Adjustments: f.Adjustments} }
 
+// RoutesWithMoves returns the sorted routes whose parameters the form moves.
+func (f Form) RoutesWithMoves() (routes []string) {
+	for route, adjustments := range f.Adjustments {
+		if MoveIn(adjustments) != "" {
+			routes = append(routes, route)
+		}
+	}
+
+	slices.Sort(routes)
+	return routes
+}
+
+// WithoutMoves returns a form that leaves the parameters of some routes in their place.
+func (f Form) WithoutMoves(routes []string) Form {
+	if len(routes) == 0 {
+		return f
+	}
+
+	f.Adjustments = maps.Clone(f.Adjustments)
+	for _, route := range routes {
+		if own, hasEntry := f.Adjustments[route]; hasEntry {
+			f.Adjustments[route] = slices.DeleteFunc(slices.Clone(own), Adjustment.isMove)
+		}
+	}
+	return f
+}
+
 // Apply returns a request in the form. What the request has stays, also if it is empty.
 func (f Form) Apply(r Request) Request { return f.Place(f.Complete(r)) }
 

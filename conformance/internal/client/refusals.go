@@ -22,15 +22,16 @@ func (c *answerCounts) note(a api.Answer, isSuccess bool) {
 	defer c.mu.Unlock()
 
 	c.isStarting = c.isStarting && !isSuccess
-	if !isSuccess && !c.isStarting && isRefusal(a) {
+	if !isSuccess && !c.isStarting && IsRefusal(a) {
 		c.refusals++
 	} else {
 		c.others++
 	}
 }
 
-// isRefusal is false for status 404, with which a server can also say that it does not show the data yet.
-func isRefusal(a api.Answer) bool {
+// IsRefusal reports whether the server has refused a request for what it is, so that waiting will not help. It is false for status 404,
+// with which a server can also say that it does not show the data yet.
+func IsRefusal(a api.Answer) bool {
 	return a.Status != http.StatusNotFound && (undo.RefusesRequest(a) || a.LacksRoute() || a.Type == errorResponse)
 }
 

@@ -63,6 +63,11 @@ func (d diagnosis) lastWritingStep() (_ Answer, exists bool) {
 func (d diagnosis) trigger() *reports.EventRef {
 	examined := d.examined.Event
 
+	// A check that names a write has measured from it. The last write of its scenario can be for another instance or another check.
+	if slices.ContainsFunc(d.steps, d.isWriteInEvidence) {
+		return nil
+	}
+
 	step, exists := d.lastWritingStep()
 	if examined.Kind == reports.KindMark && examined.Name != WaitExpired {
 		step, exists = d.firstChangeFrom(examined)
@@ -72,6 +77,10 @@ func (d diagnosis) trigger() *reports.EventRef {
 		return nil
 	}
 	return new(step.Event.Ref())
+}
+
+func (d diagnosis) isWriteInEvidence(step Answer) bool {
+	return step.isWrite() && step.request.storesData() && slices.Contains(d.Result.Evidence, step.Event.Ref())
 }
 
 // firstChangeFrom returns the first step from an event on that writes data or closes a connection.

@@ -35,7 +35,7 @@ func Suite() engine.Suite[*fixtures.Target] {
 		suites.Over(all, compareAndSet), suites.Over(all, beta), suites.Over(listening, tags), suites.Over(listening, largeContent),
 		listeners(), suites.Over(suites.HTTP, history), suites.Over(management, search), suites.Over(management, transfer),
 		suites.Over(management, limits), suites.Over(management, letterCase), suites.Over(all, oversized), suites.Over(all, speed),
-		[]scenario{storedData(), hold(), unlisten(), unacknowledged(), noChecksum(), reconnection(), fuzzyWatch(), application()},
+		[]scenario{storedData(), hold(), unlisten(), unacknowledged(), noChecksum(), reconnection(), fuzzyWatch(), application(), nullProperties()},
 		suites.Over([]*api.Version{api.V3}, creationTime),
 	)
 	return suites.WritingConfigs(suites.NewSuite("config", scenarios), "config.")

@@ -60,6 +60,8 @@ type Attempt struct {
 	origin   testcase.Origin
 	// hasLargeValue is true if even a server with little load may take seconds for a request.
 	hasLargeValue bool
+	// isRefused is true if the server has refused the step that has blocked the attempt for what it is, and not for its own state.
+	isRefused bool
 	// Cleanup holds for the next requests.
 	Cleanup testcase.Cleanup
 
@@ -221,6 +223,7 @@ func (a *Attempt) block(s testcase.Step, answer Response, result compare.Outcome
 	a.Whole = baseline.Attempt{IsBlocked: true}
 	a.Whole.Answer, _ = a.ReadWhole(a.WholeReader(s.Route, s.With), answer)
 	a.request = len(a.sent) - 1
+	a.isRefused = client.IsRefusal(answer.Answer)
 }
 
 // sendPastCache repeats a step that the server refuses because its cache of accounts lacks the user or the role so far.

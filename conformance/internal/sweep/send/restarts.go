@@ -74,13 +74,12 @@ func (r *Run) store(ctx context.Context, items []testcase.StoredItem, written st
 	for _, item := range items {
 		wasRefused := slices.ContainsFunc(earlier, func(c *storedCopy) bool { return c.item.Check == item.Check && c.event.Before.Blocked != "" })
 
-		a := r.NewAttempt(BriefWaits)
-		a.Create(ctx, item.Case.Given)
-		for !wasRefused && a.Observed.Blocked != "" && a.Observed.Answer.Outcome != compare.NoRoute && time.Now().Before(deadline) && ctx.Err() == nil {
-			poll.Sleep(ctx, time.Second)
+		var a *Attempt
+		poll.UnlessRefused(ctx, time.Until(deadline), time.Second, func() (isDone, isRefused bool) {
 			a = r.NewAttempt(BriefWaits)
 			a.Create(ctx, item.Case.Given)
-		}
+			return wasRefused || a.Observed.Blocked == "" || a.Observed.Answer.Outcome == compare.NoRoute, a.isRefused
+		})
 		copies = append(copies, &storedCopy{item: item, attempt: a})
 	}
 
