@@ -23,6 +23,10 @@ type Deviation struct {
 	Text string `json:"text"`
 	// Found is the wrong property with its value, if the check has failed for one. Checks with one cause can differ in it.
 	Found string `json:"found,omitempty"`
+	// Versions are the measured versions of an official client that the step breaks. Only the checks of the table of clients have them.
+	Versions []string `json:"versions,omitempty"`
+	// Property is the path of the property whose form breaks these versions, such as serviceInfo.hosts.port.
+	Property string `json:"property,omitempty"`
 	// Blocks is true if the step only prepares or observes what the check is about.
 	Blocks bool `json:"blocks,omitempty"`
 	// AfterWrite is the route of the last write to the examined data, as in AnswerChange.Request. Only a symptom has it.

@@ -21,6 +21,9 @@ type Fault struct {
 	Text string
 	// Code replaces the reason code that follows from the kind.
 	Code string
+	// Property, Found and Versions are as in reports.Deviation.
+	Property, Found string
+	Versions        []string
 }
 
 // At returns the fault with its step. It returns nil for nil.
@@ -108,6 +111,14 @@ func (f *Fault) reason(x Answer) string {
 
 // diagnoseFault describes a fault in the words of the other diagnoses, so that checks with the same cause have one finding.
 func (d diagnosis) diagnoseFault(f *Fault) engine.Diagnosis {
+	found := d.describeFault(f)
+	found.Property = f.Property
+	found.Found = f.Found
+	found.Versions = f.Versions
+	return found
+}
+
+func (d diagnosis) describeFault(f *Fault) engine.Diagnosis {
 	x := d.examined
 	found := deviation(f.Kind, x, "", f.Text)
 
