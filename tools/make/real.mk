@@ -42,6 +42,17 @@ client-results: build ## Test the official SDKs, and write docs/results/clients.
 	done
 	$(GO) run ./clients/adapters/results docs/results/clients.md clients/adapters/expectations $(SDKS:%=results/clients/%)
 
+# The newest SDKs, and those that Dubbo (Java 2.5.1, Go 2.3.5), Spring Cloud Alibaba (Java 3.1.1) and Kratos (Go 2.3.5) pin.
+MEASURED_SDKS ?= java-1.4.8 java-2.5.1 java-3.1.1 java-3.2.1 golang-2.3.5 golang-2.3.6 python-3.2.0 node-2.6.3 rust-0.8.3
+ADAPTER_FOLDERS = $$(for sdk in $(MEASURED_SDKS); do dirname "$$(clients/adapters/install $${sdk%%-*} $${sdk\#*-})"; done)
+.PHONY: client-tolerance
+client-tolerance: ## Measure which changes of messages break the official SDKs, for the table of clients: MEASURED_SDKS (25 minutes)
+	$(GO) run ./clients/adapters/measure wire/tolerated/measured.yaml $(ADAPTER_FOLDERS)
+
+.PHONY: client-agreement
+client-agreement: ## Compare the table of clients in REPORT with the official SDKs, on the test server at ADDRESS: MEASURED_SDKS
+	$(GO) run ./clients/adapters/measure -server '$(ADDRESS)' '$(REPORT)' $(ADAPTER_FOLDERS)
+
 # The commit that a table of results names.
 MEASURED = "$$(git describe --always --exclude '*')$$(git diff --quiet HEAD -- . ':!docs' || echo -dirty)"
 

@@ -74,9 +74,14 @@ function registration({ cluster, ...alike }) {
   return { ...alike, clusterName: cluster, instanceId: '' };
 }
 
-/** @param {Host[]} hosts */
+/**
+ * The SDK passes on whatever types the server has sent. They are converted as JavaScript converts them when an application uses them.
+ * @param {Host[]} hosts
+ */
 function listing(hosts) {
-  const instances = hosts.map(({ ip, port, clusterName, weight, healthy, enabled, ephemeral, metadata }) =>
-    ({ ip, port, cluster: clusterName, weight, healthy, enabled, ephemeral, metadata }));
+  const instances = hosts.map(({ ip, port, clusterName, weight, healthy, enabled, ephemeral, metadata }) => ({
+    ip: String(ip), port: Number(port), cluster: String(clusterName ?? ''), weight: Number(weight),
+    healthy: Boolean(healthy), enabled: Boolean(enabled), ephemeral: Boolean(ephemeral), metadata: { ...metadata },
+  }));
   return { instances };
 }
