@@ -48,6 +48,11 @@ type TaskResult struct {
 	Finding int `json:"finding,omitempty"`
 	// Reason says what breaks the task, or why it was not tested.
 	Reason string `json:"reason,omitempty"`
+	// Versions are the measured versions of the client that are broken. The client for C# has none, because it is read from its source.
+	Versions []string `json:"versions,omitempty"`
+	// Property is the path of the property whose form breaks them. Found is that property with its value, unless it is missing.
+	Property string `json:"property,omitempty"`
+	Found    string `json:"found,omitempty"`
 }
 
 // TaskState is works, broken or not-tested.
@@ -68,17 +73,22 @@ type clientRow struct {
 	transport Transport
 	// later is a later version of the client that has checks of its own for some tasks.
 	later string
+	// language goes before a version. It is empty if the name does.
+	language string
 }
 
 var clientRows = []clientRow{
-	{id: "java1", name: "Java 1.x", transport: TransportV1},
-	{id: "java2", name: "Java 2.x and later", transport: TransportGRPC, later: "java3"},
+	{id: "java1", name: "Java 1.x", language: "Java", transport: TransportV1},
+	{id: "java2", name: "Java 2.x and later", language: "Java", transport: TransportGRPC, later: "java3"},
 	{id: "go", name: "Go", transport: TransportGRPC},
 	{id: "python", name: "Python", transport: TransportGRPC},
 	{id: "node", name: "Node", transport: TransportV1},
 	{id: "rust", name: "Rust", transport: TransportGRPC},
 	{id: "csharp", name: "C#", transport: TransportGRPC},
 }
+
+// clientFromSource has no adapter, so its checks follow from its source and not from measurements.
+const clientFromSource = "csharp"
 
 type clientTask struct{ id, title string }
 
@@ -220,8 +230,23 @@ func (r *Run) taskResult(task string, checks []CheckResult) TaskResult {
 		result.Reason = worst.found()
 	case TaskBroken:
 		result.Finding, result.Reason = r.findingOf(worst)
+		result.Versions = brokenVersions(checks)
+		if worst.Deviation != nil {
+			result.Property, result.Found = worst.Deviation.Property, worst.Deviation.Found
+		}
 	}
 	return result
+}
+
+func brokenVersions(checks []CheckResult) (versions []string) {
+	for _, c := range checks {
+		if c.taskState() == TaskBroken && c.Deviation != nil {
+			versions = append(versions, c.Deviation.Versions...)
+		}
+	}
+
+	slices.Sort(versions)
+	return slices.Compact(versions)
 }
 
 // findingOf returns the number and the title of the finding with a failed check. Without a finding, it returns 0 and what is wrong.

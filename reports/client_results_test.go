@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"io"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -43,6 +44,13 @@ func clientLog(results map[string]Result) *Log {
 
 func failingWith(text string) Result {
 	return Result{Verdict: Fail, Code: "wrong-body", Reason: text, Deviation: &Deviation{Kind: WrongContent, Text: text}}
+}
+
+func breaking(property, found, version string) Result {
+	r := failingWith("Unreadable " + property)
+	r.Deviation.Property, r.Deviation.Found = property, found
+	r.Deviation.Versions = []string{version}
+	return r
 }
 
 func lackingRoute(route string) Result {
@@ -133,6 +141,17 @@ func TestTableOfClients(t *testing.T) {
 			want:    []string{"Java 2.x and later works works works works works finding 1 works", "1 FAIL MUST No event"},
 		},
 		{
+			name: "the versions that break are named",
+			results: map[string]Result{
+				"java2-listen": breaking("tenant", "", "2.5.1"), "java3-listen": breaking("tenant", "", "3.2.1"),
+				"go-discover": breaking("port", `"port":80.0`, "2.3.6"), "go-subscribe": breaking("port", `"port":80.0`, "2.3.6"),
+			},
+			want: []string{
+				"Java 2.5.1, 3.2.1 cannot listen: found no `tenant`.", "Go 2.3.6 cannot discover, subscribe: found `\"port\":80.0`.",
+				"The cells of C# follow from the source of its SDK. What the other clients tolerate was measured.",
+			},
+		},
+		{
 			name:    "a known failure still breaks the client",
 			results: map[string]Result{"go-listen": failingWith("No event")},
 			known:   officialClients + ".go-listen",
@@ -219,7 +238,7 @@ func TestEveryReportHasTheTableOfClients(t *testing.T) {
 	}
 
 	want := TaskResult{Task: "listen", State: TaskBroken, Check: officialClients + ".go-listen", Finding: 1, Reason: "No <b>event</b>"}
-	if found := stored.Clients[2].task("listen"); found != want {
+	if found := stored.Clients[2].task("listen"); !reflect.DeepEqual(found, want) {
 		t.Errorf("expected %+v, found %+v", want, found)
 	}
 

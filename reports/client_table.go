@@ -18,7 +18,7 @@ type clientTable struct {
 	Columns []string
 	// Rows leaves out the clients of which nothing was tested, and the clients whose transport is missing.
 	Rows []clientLine
-	// Notes name these clients, and explain the failures that have no finding.
+	// Notes name these clients and the versions that break, and explain the failures that have no finding.
 	Notes []string
 }
 
@@ -32,6 +32,8 @@ type clientCell struct {
 	State TaskState
 	// Check and Reason are empty for a task that works.
 	Check, Reason string
+	// Versions are those that break. The console and the summary have them in the notes.
+	Versions string
 }
 
 // clientTable returns nil for a run that has tested no client.
@@ -45,7 +47,7 @@ func (r *Run) clientTable() *clientTable {
 		t.Columns = append(t.Columns, task.title)
 	}
 
-	var untested, expected []string
+	var untested, expected, broken []string
 	for _, c := range r.Clients {
 		if c.MissingTransport != "" {
 			continue
@@ -60,11 +62,14 @@ func (r *Run) clientTable() *clientTable {
 			line.Cells = append(line.Cells, cellOf(c.task(task.id), &expected))
 		}
 		t.Rows = append(t.Rows, line)
+		broken = append(broken, c.notes()...)
 	}
 
 	for i, reason := range expected {
 		t.Notes = append(t.Notes, fmt.Sprintf("Known %d: %s.", i+1, reason))
 	}
+
+	t.Notes = append(t.Notes, broken...)
 
 	lacking := withoutTransport(r.Clients)
 	t.Notes = append(t.Notes, lacking...)
@@ -74,6 +79,55 @@ func (r *Run) clientTable() *clientTable {
 
 	t.summarize(lacking, untested)
 	return t
+}
+
+// notes says which versions of the client break in which tasks. Tasks with the same versions and the same property share a sentence.
+func (c ClientResult) notes() (sentences []string) {
+	if c.ID == clientFromSource {
+		return []string{"The cells of " + c.Name + " follow from the source of its SDK. What the other clients tolerate was measured."}
+	}
+
+	type breakage struct{ versions, cause string }
+	var order []breakage
+	titles := map[breakage][]string{}
+
+	for _, task := range clientTasks {
+		t := c.task(task.id)
+		if len(t.Versions) == 0 {
+			continue
+		}
+
+		b := breakage{versions: strings.Join(t.Versions, ", "), cause: t.cause()}
+		if titles[b] == nil {
+			order = append(order, b)
+		}
+		titles[b] = append(titles[b], task.title)
+	}
+
+	for _, b := range order {
+		sentences = append(sentences, fmt.Sprintf("%s %s cannot %s%s.", c.language(), b.versions, strings.Join(titles[b], ", "), b.cause))
+	}
+	return sentences
+}
+
+func (c ClientResult) language() string {
+	for _, row := range clientRows {
+		if row.id == c.ID && row.language != "" {
+			return row.language
+		}
+	}
+	return c.Name
+}
+
+// cause returns the end of a note, or "".
+func (t TaskResult) cause() string {
+	switch {
+	case t.Found != "":
+		return ": found `" + t.Found + "`"
+	case t.Property != "":
+		return ": found no `" + t.Property + "`"
+	}
+	return ""
 }
 
 // withoutTransport returns a sentence for each missing transport.
@@ -112,6 +166,7 @@ func cellOf(t TaskResult, expected *[]string) clientCell {
 	}
 
 	cell := clientCell{Text: fmt.Sprintf("finding %d", t.Finding), State: TaskBroken, Check: t.Check, Reason: t.Reason}
+	cell.Versions = strings.Join(t.Versions, ", ")
 	if t.Finding == 0 {
 		if !slices.Contains(*expected, t.Reason) {
 			*expected = append(*expected, t.Reason)

@@ -38,6 +38,7 @@ func clientMutants() []Mutant {
 		subscriptions = `^SubscribeServiceRequest`
 		pushes        = `^NotifySubscriberRequest`
 		notifications = `^ConfigChangeNotifyRequest`
+		refusal       = `"resultCode":500,"errorCode":500${1}"success":false`
 	)
 	overGRPC := func(old, replacement string) func(*behaviour.Behaviour) {
 		return rewriting(inResponse(subscriptions, old, replacement), inServerRequest(pushes, old, replacement))
@@ -55,11 +56,11 @@ func clientMutants() []Mutant {
 			mustFail("gone", tasksOf(clientsOverHTTP, "stay-alive")).
 			mayFail("official-clients.{java-v1,node-v1}"),
 		mutant("compat.health-checks-fail", "A health check is answered with a failure.",
-			rewriting(inResponse(`^HealthCheckRequest`, `"resultCode":200`, `"resultCode":500`))).
-			mustFail("wrong-code", tasksOf(clientsOverGRPC, "stay-alive")),
+			rewriting(inResponse(`^HealthCheckRequest`, `"resultCode":200,"errorCode":0(.*)"success":true`, refusal))).
+			mustFail("wrong-code", tasksOf("java2 go python csharp", "stay-alive")),
 		mutant("compat.enabled-left-out", "Lists over v1 leave out that an instance is enabled.",
 			rewriting(inResponse(lists, `"enabled":true,`, ""))).
-			mustFail("missing", tasksOf("node", "discover")),
+			mustFail("missing", tasksOf("node", "discover subscribe subscribe-early")),
 		mutant("compat.discovered-metadata-changed", "The lists that clients get have other metadata.",
 			rewriting(inResponse(lists+"|"+subscriptions, `"a":"b c"`, `"a":"b+c"`))).
 			mustFail("wrong-body", tasksOf(allClients, "discover")).
@@ -79,7 +80,7 @@ func clientMutants() []Mutant {
 			rewriting(inServerRequest(pushes, `"hosts":\[\]`, `"hosts":null`))).
 			mustFail("wrong-body", tasksOf("java2 csharp", "subscribe")),
 		mutant("compat.empty-subscription-refused", "A subscription to a service without instances is refused.",
-			rewriting(inResponse(subscriptions, `"resultCode":200(.*"hosts":\[\])`, `"resultCode":500${1}`))).
+			rewriting(inResponse(subscriptions, `"resultCode":200,"errorCode":0(.*"hosts":\[\].*)"success":true`, refusal))).
 			mustFail("wrong-code", tasksOf(clientsOverGRPC, "subscribe-early subscribe-closed")).
 			mayFail(tasksOf(clientsOverGRPC, "subscribe")),
 		mutant("compat.closed-provider-not-pushed", "Subscribers get no push when a provider closes its connection.",
@@ -106,6 +107,9 @@ func clientMutants() []Mutant {
 		mutant("compat.empty-tag-sent", "The answer to a read over gRPC has an empty text in tag.",
 			rewriting(inResponse(`^ConfigQueryRequest`, `"content":`, `"tag":"","content":`))).
 			mustFail("wrong-body", tasksOf("go python", "read-config read-config-early listen listen-early")),
+		mutant("compat.changed-tenant-left-out", "The answer to a listener over gRPC lacks the empty tenant of a changed configuration.",
+			rewriting(inResponse(`^ConfigBatchListenRequest`, `,"tenant":""`, ""))).
+			mustFail("missing", tasksOf("rust", "listen")),
 		mutant("compat.default-tenant-named", "Notifications name the default namespace default.",
 			rewriting(
 				inResponse(`^POST \S*/listener`, `%01`, "%02default%01"),
@@ -113,7 +117,7 @@ func clientMutants() []Mutant {
 			mustFail("wrong-body", tasksOf("java1 java2 go rust csharp", "listen listen-early")),
 		mutant("compat.token-life-left-out", "The answer to a login lacks tokenTtl.",
 			rewriting(inResponse(`^POST \S*/login\?|^POST \S*/users/login`, `"tokenTtl"`, `"expires"`))).
-			mustFail("missing", tasksOf("java1 java2 java3 go rust csharp", "log-in")),
+			mustFail("missing", tasksOf("java2 java3 go rust csharp", "log-in")),
 		mutant("compat.password-in-query-ignored", "A password in the query of a request is ignored.",
 			rewriting(inRequest(``, `(?m)^((?:GET|POST) \S*&)password=`, "${1}ignored="))).
 			mustFail("wrong-status", tasksOf("python rust node", "log-in")),

@@ -681,6 +681,460 @@
       serviceInfo.reachProtectionThreshold: {sent: boolean, breaks: [collection]}
       serviceInfo.valid: {sent: boolean}
       success: {sent: boolean, value: "true", values: ["false"]}
+- language: java
+  versions: [3.1.1]
+  messages:
+    acknowledgement of the set-up:
+      abilityTable: {sent: object, breaks: [text, integer, boolean, collection]}
+      headers: {sent: object, breaks: [text, integer, boolean, collection]}
+      module: {sent: text}
+    configuration:
+      beta: {sent: boolean, breaks: [collection]}
+      content: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      contentType: {sent: text, breaks: [collection]}
+      encryptedDataKey: {sent: text, breaks: [collection]}
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      isBeta: {sent: absent}
+      lastModified: {sent: integer, breaks: [boolean, collection]}
+      md5: {sent: text, breaks: [collection]}
+      message: {sent: absent, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      success: {sent: boolean, value: "true", values: ["false"]}
+      tag: {sent: absent, breaks: [collection]}
+    configuration of a listener:
+      beta: {sent: boolean, breaks: [collection]}
+      content: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      contentType: {sent: text, breaks: [collection]}
+      encryptedDataKey: {sent: text, breaks: [collection]}
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      isBeta: {sent: absent}
+      lastModified: {sent: integer, breaks: [boolean, collection]}
+      md5: {sent: text, breaks: [collection]}
+      message: {sent: absent, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      success: {sent: boolean, value: "true", values: ["false"]}
+      tag: {sent: absent, breaks: [collection]}
+    discovery:
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      message: {sent: text, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      serviceInfo: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.allIPs: {sent: absent}
+      serviceInfo.allIps: {sent: boolean, breaks: [collection]}
+      serviceInfo.cacheMillis: {sent: integer, breaks: [boolean, collection]}
+      serviceInfo.checksum: {sent: text, breaks: [collection]}
+      serviceInfo.clusters: {sent: text, breaks: [collection]}
+      serviceInfo.groupName: {sent: text, breaks: [collection]}
+      serviceInfo.hosts: {sent: array, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.hosts.clusterName: {sent: text, breaks: [collection]}
+      serviceInfo.hosts.enabled: {sent: boolean, breaks: ["null", text, collection]}
+      serviceInfo.hosts.ephemeral: {sent: boolean, breaks: [collection]}
+      serviceInfo.hosts.healthy: {sent: boolean, breaks: ["null", text, collection]}
+      serviceInfo.hosts.instanceHeartBeatInterval: {sent: integer}
+      serviceInfo.hosts.instanceHeartBeatTimeOut: {sent: integer}
+      serviceInfo.hosts.instanceId: {sent: text, breaks: [collection]}
+      serviceInfo.hosts.ip: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      serviceInfo.hosts.ipDeleteTimeout: {sent: integer}
+      serviceInfo.hosts.metadata: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.hosts.port: {sent: integer, breaks: [absent, "null", text, boolean, collection]}
+      serviceInfo.hosts.serviceName: {sent: text, breaks: [collection]}
+      serviceInfo.hosts.weight: {sent: fraction, breaks: ["null", text, boolean, collection]}
+      serviceInfo.lastRefTime: {sent: integer, breaks: [boolean, collection]}
+      serviceInfo.name: {sent: text, breaks: [absent, "null", collection]}
+      serviceInfo.reachProtectionThreshold: {sent: boolean, breaks: [collection]}
+      serviceInfo.valid: {sent: boolean}
+      success: {sent: boolean, value: "true", values: ["false"]}
+    keep-alive:
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      message: {sent: absent, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      success: {sent: boolean, value: "true", values: ["false"]}
+    list after the last instance:
+      serviceInfo.hosts: {sent: array, breaks: ["null", text, integer, boolean, collection]}
+    list of a subscriber:
+      serviceInfo.allIPs: {sent: absent}
+      serviceInfo.allIps: {sent: boolean, breaks: [collection]}
+      serviceInfo.cacheMillis: {sent: integer, breaks: [boolean, collection]}
+      serviceInfo.checksum: {sent: text, breaks: [collection]}
+      serviceInfo.clusters: {sent: text, breaks: [collection]}
+      serviceInfo.groupName: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      serviceInfo.hosts: {sent: array, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.hosts.clusterName: {sent: text, breaks: [collection]}
+      serviceInfo.hosts.enabled: {sent: boolean, breaks: ["null", text, collection]}
+      serviceInfo.hosts.ephemeral: {sent: boolean, breaks: [collection]}
+      serviceInfo.hosts.healthy: {sent: boolean, breaks: ["null", text, collection]}
+      serviceInfo.hosts.instanceHeartBeatInterval: {sent: integer}
+      serviceInfo.hosts.instanceHeartBeatTimeOut: {sent: integer}
+      serviceInfo.hosts.instanceId: {sent: text, breaks: [collection]}
+      serviceInfo.hosts.ip: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      serviceInfo.hosts.ipDeleteTimeout: {sent: integer}
+      serviceInfo.hosts.metadata: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.hosts.port: {sent: integer, breaks: [absent, "null", text, boolean, collection]}
+      serviceInfo.hosts.serviceName: {sent: text, breaks: [collection]}
+      serviceInfo.hosts.weight: {sent: fraction, breaks: ["null", text, boolean, collection]}
+      serviceInfo.lastRefTime: {sent: integer, breaks: [boolean, collection]}
+      serviceInfo.name: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      serviceInfo.reachProtectionThreshold: {sent: boolean, breaks: [collection]}
+      serviceInfo.valid: {sent: boolean}
+    listening with a change:
+      changedConfigs: {sent: array, breaks: [absent, "null", text, integer, boolean, collection]}
+      changedConfigs.dataId: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      changedConfigs.group: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      changedConfigs.tenant: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      message: {sent: absent, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      success: {sent: boolean, value: "true", values: ["false"]}
+    listening without a change:
+      changedConfigs: {sent: array}
+      errorCode: {sent: integer, value: "0", values: ["500"]}
+      message: {sent: absent}
+      requestId: {sent: absent}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"]}
+      success: {sent: boolean, value: "true", values: ["false"]}
+    login:
+      accessToken: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      globalAdmin: {sent: boolean}
+      tokenTtl: {sent: integer, breaks: [absent, "null", text, boolean, collection, fraction, exponent]}
+      username: {sent: text}
+    message that was not asked for:
+      SetupAckRequest: {sent: absent}
+      UnknownRequest: {sent: absent}
+    missing configuration:
+      beta: {sent: boolean}
+      content: {sent: absent}
+      contentType: {sent: absent}
+      encryptedDataKey: {sent: absent, breaks: [collection]}
+      errorCode: {sent: integer, value: "300", values: ["0", "200", "301", "400", "403", "404", "20004", "500"], breaks: [=403]}
+      isBeta: {sent: absent}
+      lastModified: {sent: integer}
+      md5: {sent: absent}
+      message: {sent: text}
+      requestId: {sent: absent}
+      resultCode: {sent: integer, value: "500", values: ["0", "200", "301", "400", "403", "404", "20004"]}
+      success: {sent: boolean, value: "false", values: ["true"]}
+      tag: {sent: absent}
+    notification:
+      dataId: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      group: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      headers: {sent: object, breaks: [text, integer, boolean, collection]}
+      module: {sent: text}
+      requestId: {sent: text, breaks: [collection]}
+      tenant: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+    publication:
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      message: {sent: absent, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      success: {sent: boolean, value: "true", values: ["false"]}
+    push:
+      headers: {sent: object, breaks: [text, integer, boolean, collection]}
+      module: {sent: text}
+      requestId: {sent: text, breaks: [collection]}
+      serviceInfo: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+    query without a subscription:
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      message: {sent: absent, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      serviceInfo: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.allIPs: {sent: absent}
+      serviceInfo.allIps: {sent: boolean, breaks: [collection]}
+      serviceInfo.cacheMillis: {sent: integer, breaks: [boolean, collection]}
+      serviceInfo.checksum: {sent: text, breaks: [collection]}
+      serviceInfo.clusters: {sent: text, breaks: [collection]}
+      serviceInfo.groupName: {sent: text, breaks: [collection]}
+      serviceInfo.hosts: {sent: array, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.hosts.clusterName: {sent: text, breaks: [collection]}
+      serviceInfo.hosts.enabled: {sent: boolean, breaks: ["null", text, collection]}
+      serviceInfo.hosts.ephemeral: {sent: boolean, breaks: [collection]}
+      serviceInfo.hosts.healthy: {sent: boolean, breaks: ["null", text, collection]}
+      serviceInfo.hosts.instanceHeartBeatInterval: {sent: integer}
+      serviceInfo.hosts.instanceHeartBeatTimeOut: {sent: integer}
+      serviceInfo.hosts.instanceId: {sent: text, breaks: [collection]}
+      serviceInfo.hosts.ip: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      serviceInfo.hosts.ipDeleteTimeout: {sent: integer}
+      serviceInfo.hosts.metadata: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.hosts.port: {sent: integer, breaks: [absent, "null", text, boolean, collection]}
+      serviceInfo.hosts.serviceName: {sent: text, breaks: [collection]}
+      serviceInfo.hosts.weight: {sent: fraction, breaks: ["null", text, boolean, collection]}
+      serviceInfo.lastRefTime: {sent: integer, breaks: [boolean, collection]}
+      serviceInfo.name: {sent: text, breaks: [collection]}
+      serviceInfo.reachProtectionThreshold: {sent: boolean, breaks: [collection]}
+      serviceInfo.valid: {sent: boolean}
+      success: {sent: boolean, value: "true", values: ["false"]}
+    registration:
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      message: {sent: absent, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      success: {sent: boolean, value: "true", values: ["false"]}
+      type: {sent: text, breaks: [collection]}
+    server check:
+      connectionId: {sent: text, breaks: [collection]}
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      message: {sent: absent, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: [boolean, collection]}
+      success: {sent: boolean, value: "true", values: ["false"]}
+      supportAbilityNegotiation: {sent: boolean, breaks: [collection]}
+    subscription:
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      message: {sent: text, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      serviceInfo: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      success: {sent: boolean, value: "true", values: ["false"]}
+    subscription without instances:
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      message: {sent: text, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      serviceInfo: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.allIPs: {sent: absent}
+      serviceInfo.allIps: {sent: boolean, breaks: [collection]}
+      serviceInfo.cacheMillis: {sent: integer, breaks: [boolean, collection]}
+      serviceInfo.checksum: {sent: text, breaks: [collection]}
+      serviceInfo.clusters: {sent: text, breaks: [collection]}
+      serviceInfo.groupName: {sent: text, breaks: [collection]}
+      serviceInfo.hosts: {sent: array, breaks: ["null", text, integer, boolean, collection]}
+      serviceInfo.lastRefTime: {sent: integer, breaks: [boolean, collection]}
+      serviceInfo.name: {sent: text, breaks: [absent, "null", collection]}
+      serviceInfo.reachProtectionThreshold: {sent: boolean, breaks: [collection]}
+      serviceInfo.valid: {sent: boolean}
+      success: {sent: boolean, value: "true", values: ["false"]}
+- language: java
+  versions: [3.2.1]
+  messages:
+    acknowledgement of the set-up:
+      abilityTable: {sent: object, breaks: [text, integer, boolean, collection]}
+      headers: {sent: object, breaks: [text, integer, boolean, collection]}
+      module: {sent: text}
+    configuration:
+      beta: {sent: boolean, breaks: [collection]}
+      content: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      contentType: {sent: text, breaks: [collection]}
+      encryptedDataKey: {sent: text, breaks: [collection]}
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      isBeta: {sent: absent}
+      lastModified: {sent: integer, breaks: [boolean, collection]}
+      md5: {sent: text, breaks: [collection]}
+      message: {sent: absent, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      success: {sent: boolean, value: "true", values: ["false"]}
+      tag: {sent: absent, breaks: [collection]}
+    configuration of a listener:
+      beta: {sent: boolean, breaks: [collection]}
+      content: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      contentType: {sent: text, breaks: [collection]}
+      encryptedDataKey: {sent: text, breaks: [collection]}
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      isBeta: {sent: absent}
+      lastModified: {sent: integer, breaks: [boolean, collection]}
+      md5: {sent: text, breaks: [collection]}
+      message: {sent: absent, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      success: {sent: boolean, value: "true", values: ["false"]}
+      tag: {sent: absent, breaks: [collection]}
+    discovery:
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      message: {sent: text, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      serviceInfo: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.allIPs: {sent: absent}
+      serviceInfo.allIps: {sent: boolean, breaks: [collection]}
+      serviceInfo.cacheMillis: {sent: integer, breaks: [boolean, collection]}
+      serviceInfo.checksum: {sent: text, breaks: [collection]}
+      serviceInfo.clusters: {sent: text, breaks: [collection]}
+      serviceInfo.groupName: {sent: text, breaks: [collection]}
+      serviceInfo.hosts: {sent: array, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.hosts.clusterName: {sent: text, breaks: [collection]}
+      serviceInfo.hosts.enabled: {sent: boolean, breaks: ["null", text, collection]}
+      serviceInfo.hosts.ephemeral: {sent: boolean, breaks: [collection]}
+      serviceInfo.hosts.healthy: {sent: boolean, breaks: ["null", text, collection]}
+      serviceInfo.hosts.instanceHeartBeatInterval: {sent: integer}
+      serviceInfo.hosts.instanceHeartBeatTimeOut: {sent: integer}
+      serviceInfo.hosts.instanceId: {sent: text, breaks: [collection]}
+      serviceInfo.hosts.ip: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      serviceInfo.hosts.ipDeleteTimeout: {sent: integer}
+      serviceInfo.hosts.metadata: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.hosts.port: {sent: integer, breaks: [absent, "null", text, boolean, collection]}
+      serviceInfo.hosts.serviceName: {sent: text, breaks: [collection]}
+      serviceInfo.hosts.weight: {sent: fraction, breaks: ["null", text, boolean, collection]}
+      serviceInfo.lastRefTime: {sent: integer, breaks: [boolean, collection]}
+      serviceInfo.name: {sent: text, breaks: [absent, "null", collection]}
+      serviceInfo.reachProtectionThreshold: {sent: boolean, breaks: [collection]}
+      serviceInfo.valid: {sent: boolean}
+      success: {sent: boolean, value: "true", values: ["false"]}
+    keep-alive:
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      message: {sent: absent, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      success: {sent: boolean, value: "true", values: ["false"]}
+    list after the last instance:
+      serviceInfo.hosts: {sent: array, breaks: ["null", text, integer, boolean, collection]}
+    list of a subscriber:
+      serviceInfo.allIPs: {sent: absent}
+      serviceInfo.allIps: {sent: boolean, breaks: [collection]}
+      serviceInfo.cacheMillis: {sent: integer, breaks: [boolean, collection]}
+      serviceInfo.checksum: {sent: text, breaks: [collection]}
+      serviceInfo.clusters: {sent: text, breaks: [collection]}
+      serviceInfo.groupName: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      serviceInfo.hosts: {sent: array, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.hosts.clusterName: {sent: text, breaks: [collection]}
+      serviceInfo.hosts.enabled: {sent: boolean, breaks: ["null", text, collection]}
+      serviceInfo.hosts.ephemeral: {sent: boolean, breaks: [collection]}
+      serviceInfo.hosts.healthy: {sent: boolean, breaks: ["null", text, collection]}
+      serviceInfo.hosts.instanceHeartBeatInterval: {sent: integer}
+      serviceInfo.hosts.instanceHeartBeatTimeOut: {sent: integer}
+      serviceInfo.hosts.instanceId: {sent: text, breaks: [collection]}
+      serviceInfo.hosts.ip: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      serviceInfo.hosts.ipDeleteTimeout: {sent: integer}
+      serviceInfo.hosts.metadata: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.hosts.port: {sent: integer, breaks: [absent, "null", text, boolean, collection]}
+      serviceInfo.hosts.serviceName: {sent: text, breaks: [collection]}
+      serviceInfo.hosts.weight: {sent: fraction, breaks: ["null", text, boolean, collection]}
+      serviceInfo.lastRefTime: {sent: integer, breaks: [boolean, collection]}
+      serviceInfo.name: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      serviceInfo.reachProtectionThreshold: {sent: boolean, breaks: [collection]}
+      serviceInfo.valid: {sent: boolean}
+    listening with a change:
+      changedConfigs: {sent: array, breaks: [absent, "null", text, integer, boolean, collection]}
+      changedConfigs.dataId: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      changedConfigs.group: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      changedConfigs.tenant: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      message: {sent: absent, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      success: {sent: boolean, value: "true", values: ["false"]}
+    listening without a change:
+      changedConfigs: {sent: array}
+      errorCode: {sent: integer, value: "0", values: ["500"]}
+      message: {sent: absent}
+      requestId: {sent: absent}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"]}
+      success: {sent: boolean, value: "true", values: ["false"]}
+    login:
+      accessToken: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      globalAdmin: {sent: boolean}
+      tokenTtl: {sent: integer, breaks: [absent, "null", text, boolean, collection, fraction, exponent]}
+      username: {sent: text}
+    message that was not asked for:
+      SetupAckRequest: {sent: absent}
+      UnknownRequest: {sent: absent}
+    missing configuration:
+      beta: {sent: boolean, breaks: [collection]}
+      content: {sent: absent, breaks: [collection]}
+      contentType: {sent: absent, breaks: [collection]}
+      encryptedDataKey: {sent: absent}
+      errorCode: {sent: integer, value: "300", values: ["0", "200", "301", "400", "403", "404", "20004", "500"], breaks: [collection, =403]}
+      isBeta: {sent: absent}
+      lastModified: {sent: integer, breaks: [collection]}
+      md5: {sent: absent, breaks: [collection]}
+      message: {sent: text, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "500", values: ["0", "200", "301", "400", "403", "404", "20004"], breaks: [boolean]}
+      success: {sent: boolean, value: "false", values: ["true"]}
+      tag: {sent: absent, breaks: [collection]}
+    notification:
+      dataId: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      group: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      headers: {sent: object, breaks: [text, integer, boolean, collection]}
+      module: {sent: text}
+      requestId: {sent: text, breaks: [collection]}
+      tenant: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+    publication:
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      message: {sent: absent, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      success: {sent: boolean, value: "true", values: ["false"]}
+    push:
+      headers: {sent: object, breaks: [text, integer, boolean, collection]}
+      module: {sent: text}
+      requestId: {sent: text, breaks: [collection]}
+      serviceInfo: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+    query without a subscription:
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      message: {sent: absent, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      serviceInfo: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.allIPs: {sent: absent}
+      serviceInfo.allIps: {sent: boolean, breaks: [collection]}
+      serviceInfo.cacheMillis: {sent: integer, breaks: [boolean, collection]}
+      serviceInfo.checksum: {sent: text, breaks: [collection]}
+      serviceInfo.clusters: {sent: text, breaks: [collection]}
+      serviceInfo.groupName: {sent: text, breaks: [collection]}
+      serviceInfo.hosts: {sent: array, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.hosts.clusterName: {sent: text, breaks: [collection]}
+      serviceInfo.hosts.enabled: {sent: boolean, breaks: ["null", text, collection]}
+      serviceInfo.hosts.ephemeral: {sent: boolean, breaks: [collection]}
+      serviceInfo.hosts.healthy: {sent: boolean, breaks: ["null", text, collection]}
+      serviceInfo.hosts.instanceHeartBeatInterval: {sent: integer}
+      serviceInfo.hosts.instanceHeartBeatTimeOut: {sent: integer}
+      serviceInfo.hosts.instanceId: {sent: text, breaks: [collection]}
+      serviceInfo.hosts.ip: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      serviceInfo.hosts.ipDeleteTimeout: {sent: integer}
+      serviceInfo.hosts.metadata: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.hosts.port: {sent: integer, breaks: [absent, "null", text, boolean, collection]}
+      serviceInfo.hosts.serviceName: {sent: text, breaks: [collection]}
+      serviceInfo.hosts.weight: {sent: fraction, breaks: ["null", text, boolean, collection]}
+      serviceInfo.lastRefTime: {sent: integer, breaks: [boolean, collection]}
+      serviceInfo.name: {sent: text, breaks: [collection]}
+      serviceInfo.reachProtectionThreshold: {sent: boolean, breaks: [collection]}
+      serviceInfo.valid: {sent: boolean}
+      success: {sent: boolean, value: "true", values: ["false"]}
+    registration:
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      message: {sent: absent, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      success: {sent: boolean, value: "true", values: ["false"]}
+      type: {sent: text, breaks: [collection]}
+    server check:
+      connectionId: {sent: text, breaks: [collection]}
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      message: {sent: absent, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: [boolean, collection]}
+      success: {sent: boolean, value: "true", values: ["false"]}
+      supportAbilityNegotiation: {sent: boolean, breaks: [collection]}
+    subscription:
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      message: {sent: text, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      serviceInfo: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      success: {sent: boolean, value: "true", values: ["false"]}
+    subscription without instances:
+      errorCode: {sent: integer, value: "0", values: ["500"], breaks: [boolean, collection]}
+      message: {sent: text, breaks: [collection]}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
+      serviceInfo: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.allIPs: {sent: absent}
+      serviceInfo.allIps: {sent: boolean, breaks: [collection]}
+      serviceInfo.cacheMillis: {sent: integer, breaks: [boolean, collection]}
+      serviceInfo.checksum: {sent: text, breaks: [collection]}
+      serviceInfo.clusters: {sent: text, breaks: [collection]}
+      serviceInfo.groupName: {sent: text, breaks: [collection]}
+      serviceInfo.hosts: {sent: array, breaks: ["null", text, integer, boolean, collection]}
+      serviceInfo.lastRefTime: {sent: integer, breaks: [boolean, collection]}
+      serviceInfo.name: {sent: text, breaks: [absent, "null", collection]}
+      serviceInfo.reachProtectionThreshold: {sent: boolean, breaks: [collection]}
+      serviceInfo.valid: {sent: boolean}
+      success: {sent: boolean, value: "true", values: ["false"]}
 - language: node
   versions: [2.6.3]
   messages:

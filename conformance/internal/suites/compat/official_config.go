@@ -144,7 +144,7 @@ func missingContent() *match.Fault {
 func reading(c official.Client) scenario {
 	// A publisher has no demands on the answers that readers get.
 	isServed := official.InLast(consumer+".read", func(_ engine.History, a api.Answer) *match.Fault {
-		if c.API.ServedConfig(a, nil).Content == firstContent {
+		if c.Served(a).Content == firstContent {
 			return nil
 		}
 		if _, fault := c.Content(a); fault != nil {
@@ -190,8 +190,13 @@ func listening(c official.Client) scenario {
 
 			l := &listener{client: c, process: p, config: config, content: firstContent}
 			l.follow(s, func() { writer.publish(secondContent) })
+
+			// Such a client repeats its request only once a minute, to find the changes that it has missed.
+			if c.AfterNotification == official.ReadOnly {
+				p.Send("listen-again", c.Listen, official.ForConfig(config, firstContent))
+			}
 		},
-		Checks: []suites.Check{c.Check("listen", c.Connects(consumer), readsContent(c, firstContent), getsChange(c))},
+		Checks: []suites.Check{c.Check("listen", c.Connects(consumer), readsContent(c, firstContent), getsChange(c), readsListenAnswers(c))},
 	}
 }
 
@@ -239,7 +244,7 @@ func (l *listener) names(a api.Answer) bool {
 
 func (l *listener) read() {
 	a := l.process.Send("read-again", l.client.Read, official.ForConfig(l.config, ""))
-	if content, _ := l.client.Content(a); content != "" {
+	if content, _ := l.client.ChangedContent(a); content != "" {
 		l.content = content
 	}
 }
@@ -297,7 +302,7 @@ func getsChange(c official.Client) official.Finder {
 			isLate := e.Seq > change.Seq
 
 			if e.Name == readStep {
-				content, fault := c.Content(a)
+				content, fault := c.ChangedContent(a)
 				switch {
 				case content == secondContent:
 					return nil
@@ -320,6 +325,17 @@ func getsChange(c official.Client) official.Finder {
 
 		requirePublished(h)
 		return found
+	}
+}
+
+func readsListenAnswers(c official.Client) official.Finder {
+	return func(h engine.History) *match.Fault {
+		for _, e := range h.Named(consumer+".listen", consumer+".listen-again").Events() {
+			if fault := c.ListenFault(match.Read(e).Answer); fault != nil {
+				return fault.At(e)
+			}
+		}
+		return nil
 	}
 }
 

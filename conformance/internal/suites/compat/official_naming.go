@@ -120,7 +120,7 @@ func (o observer) awaitListed() {
 }
 
 func checkListed(a api.Answer, address string) *match.Fault {
-	if _, isListed := a.Host(address); isListed {
+	if _, isListed := official.Plain(a).Host(address); isListed {
 		return nil
 	}
 	if _, isList := a.Hosts(); !isList && !a.IsNotFound() && !a.Acknowledged() {
@@ -207,7 +207,7 @@ func stayingAlive(c official.Client) scenario {
 			s.SleepUntil(registered, lifeTime)
 			o.read("alive")
 		},
-		Checks: []suites.Check{c.Check("stay-alive", append(registers(c), keepsConnection(c), staysHealthy(c))...)},
+		Checks: []suites.Check{c.Check("stay-alive", append(registers(c), keepsConnection(c), readsBeats(c), staysHealthy(c))...)},
 	}
 }
 
@@ -258,6 +258,26 @@ func keepsConnection(c official.Client) official.Finder {
 	}
 }
 
+// readsBeats finds an answer to a heartbeat that reports success, and still breaks the client.
+func readsBeats(c official.Client) official.Finder {
+	return func(h engine.History) *match.Fault {
+		for _, e := range h.Named(provider + ".beat").Events() {
+			if fault := unlessRefused(c.Accept(match.Read(e).Answer, official.HealthChecked)); fault != nil {
+				return fault.At(e)
+			}
+		}
+		return nil
+	}
+}
+
+// unlessRefused is for requests that a client repeats after an error.
+func unlessRefused(fault *match.Fault) *match.Fault {
+	if fault != nil && fault.Kind == reports.Refused {
+		return nil
+	}
+	return fault
+}
+
 // staysHealthy finds a list without the healthy instance. A refused heartbeat matters only as the cause of that.
 func staysHealthy(c official.Client) official.Finder {
 	return func(h engine.History) *match.Fault {
@@ -285,7 +305,7 @@ func checkAlive(a api.Answer, address string) *match.Fault {
 	if fault := checkListed(a, address); fault != nil && fault.Kind == reports.Refused {
 		return fault
 	}
-	if instance, isListed := a.Host(address); isListed && instance.Raw["healthy"] != false {
+	if instance, isListed := official.Plain(a).Host(address); isListed && instance.Raw["healthy"] != false {
 		return nil
 	}
 	return &match.Fault{Kind: reports.WrongContent, Code: match.Gone, Text: "Instances of running clients turn unhealthy or disappear"}

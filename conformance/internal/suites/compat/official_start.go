@@ -29,19 +29,17 @@ func earlySubscription(c official.Client) scenario {
 		Run:         func(s *client.Session) { subscribeEarly(s, c) },
 	}
 
-	// Over HTTP, a client asks again after an error, so only the later lists matter.
 	if c.API != api.GRPC {
-		s.Checks = []suites.Check{c.Check("subscribe-early", learnsOf(c, firstComes), official.InLast(consumer+".poll", asksInTime))}
+		s.Checks = []suites.Check{c.Check("subscribe-early", subscribes(c), learnsOf(c, firstComes), official.InLast(consumer+".poll", asksInTime))}
 		return s
 	}
 
 	connects := c.Connects(consumer)
-	subscribes := c.Accepts(consumer+".subscribe", official.Subscribed)
 
 	s.Description += " One of them only closes its connection."
 	s.Checks = []suites.Check{
-		c.Check("subscribe-early", connects, subscribes, learnsOf(c, firstComes)),
-		c.Check("subscribe-closed", connects, subscribes, learnsOf(c, secondComes), learnsOf(c, secondCloses)),
+		c.Check("subscribe-early", connects, subscribes(c), learnsOf(c, firstComes)),
+		c.Check("subscribe-closed", connects, subscribes(c), learnsOf(c, secondComes), learnsOf(c, secondCloses)),
 	}
 	return s
 }
@@ -73,7 +71,7 @@ func subscribeEarly(s *client.Session, c official.Client) {
 }
 
 func earlyListening(c official.Client) scenario {
-	checks := []suites.Check{c.Check("listen-early", c.Connects(consumer), getsChange(c))}
+	checks := []suites.Check{c.Check("listen-early", c.Connects(consumer), getsChange(c), readsListenAnswers(c))}
 	if c.NeedsNotFound {
 		isMissing := func(_ engine.History, a api.Answer) *match.Fault { return c.AcceptMissing(a) }
 		readsNothing := official.InLast(consumer+".read-early", isMissing)

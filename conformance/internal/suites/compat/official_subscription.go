@@ -30,10 +30,7 @@ var (
 )
 
 func subscription(c official.Client) scenario {
-	subscribes := func(_ engine.History, a api.Answer) *match.Fault { return c.AcceptList(a) }
-	finders := []official.Finder{
-		c.Connects(consumer), official.InLast(consumer+".subscribe", subscribes), learnsOf(c, secondComes), learnsOf(c, secondGoes),
-	}
+	finders := []official.Finder{c.Connects(consumer), subscribes(c), learnsOf(c, secondComes), learnsOf(c, secondGoes)}
 	if c.SeesEmptyLists {
 		finders = append(finders, learnsOf(c, lastGoes))
 	}
@@ -48,6 +45,16 @@ func subscription(c official.Client) scenario {
 		Run:         func(s *client.Session) { subscribe(s, c) },
 		Checks:      []suites.Check{c.Check("subscribe", finders...)},
 	}
+}
+
+// subscribes finds why the subscription fails. Over HTTP, a client asks again after an error, so the later lists decide then.
+func subscribes(c official.Client) official.Finder {
+	return official.InLast(consumer+".subscribe", func(_ engine.History, a api.Answer) *match.Fault {
+		if c.API != api.GRPC {
+			return unlessRefused(c.AcceptSubscription(a))
+		}
+		return c.AcceptSubscription(a)
+	})
 }
 
 // stayTime lets the instances grow older before they leave, because a server may notice only the changes of data that is new. It ends

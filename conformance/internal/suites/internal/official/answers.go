@@ -1,6 +1,7 @@
 package official
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
+	"github.com/nacos-tck/nacos-tck/wire/tolerated"
 )
 
 // The functions of this file and of lists.go read an answer as the client does. They return nil if the client can use it.
@@ -25,13 +27,29 @@ const (
 	Listening       = "ConfigChangeBatchListenResponse"
 )
 
+// messagesOfTypes has the answers whose situation follows from their type. Over HTTP, HealthChecked stands for a heartbeat.
+var messagesOfTypes = map[string][]tolerated.Message{
+	ServerChecked:   {tolerated.ServerCheck},
+	HealthChecked:   {tolerated.KeepAlive},
+	InstanceChanged: {tolerated.Registration},
+	Published:       {tolerated.Publication},
+}
+
 // Accept reads the answer to a request. Over gRPC, Nacos answers it with the payload type.
 func (c Client) Accept(a api.Answer, payloadType string) *match.Fault {
+	// A refused health check does no harm by itself, and not every SDK looks at its outcome.
+	if a.Type == HealthChecked && c.sdk.isMeasured() && c.isRefusal(a) && c.sdk.judge(a, tolerated.KeepAlive) == nil {
+		return nil
+	}
+	return c.accept(a, payloadType, messagesOfTypes[payloadType]...)
+}
+
+func (c Client) accept(a api.Answer, payloadType string, messages ...tolerated.Message) *match.Fault {
 	if c.isRefusal(a) {
 		return &match.Fault{Kind: reports.Refused}
 	}
 	if c.API != api.GRPC {
-		return nil
+		return c.sdk.judge(a, messages...)
 	}
 
 	hasNoData := payloadType == InstanceChanged || payloadType == HealthChecked
@@ -43,30 +61,45 @@ func (c Client) Accept(a api.Answer, payloadType string) *match.Fault {
 	switch {
 	case object == nil:
 		return unusable("Answers of the type `%s` are no JSON objects", payloadType)
-	case !c.readsSuccess || payloadType == ServerChecked || payloadType == Subscribed:
-	case object["success"] == false:
-		return unusable("Answers of the type `%s` have `success: false` without an error", payloadType)
-	case object["success"] == nil && object["resultCode"] == nil:
+	case c.needsOutcome && payloadType != ServerChecked && object["success"] == nil && object["resultCode"] == nil:
 		return lacking("resultCode")
 	}
-	return c.decodePayload(a, anyResponse, payloadType)
+	return cmp.Or(c.decodePayload(a, anyResponse, payloadType), c.sdk.judge(a, messages...))
 }
 
+// isRefusal leaves an answer that contradicts itself to the measurements, because the SDKs differ in the property that they believe.
 func (c Client) isRefusal(a api.Answer) bool {
 	if c.API != api.GRPC {
 		return a.Status != http.StatusOK
 	}
 
-	code, hasCode := a.JSON()["resultCode"].(float64)
-	return a.IsMissing() || a.Type == "ErrorResponse" || (hasCode && code != wire.CodeSuccess)
+	object := Plain(a).JSON()
+	code, hasCode := object["resultCode"].(float64)
+	isContradicted := c.sdk.isMeasured() && object["success"] == true
+	return a.IsMissing() || a.Type == "ErrorResponse" || (hasCode && code != wire.CodeSuccess && !isContradicted)
+}
+
+// Served reads the answer to Read like a client that tolerates every form.
+func (c Client) Served(a api.Answer) api.ServedConfig {
+	if c.API == api.GRPC {
+		a = Plain(a)
+	}
+	return c.API.ServedConfig(a, nil)
 }
 
 // Content reads the answer to Read.
-func (c Client) Content(a api.Answer) (string, *match.Fault) {
-	if c.API.ServedConfig(a, nil).NotFound && !a.LacksRoute() {
+func (c Client) Content(a api.Answer) (string, *match.Fault) { return c.content(a, tolerated.Config) }
+
+// ChangedContent reads the answer to Read for a listener.
+func (c Client) ChangedContent(a api.Answer) (string, *match.Fault) {
+	return c.content(a, tolerated.ListenedConfig)
+}
+
+func (c Client) content(a api.Answer, message tolerated.Message) (string, *match.Fault) {
+	if c.Served(a).NotFound && !a.LacksRoute() {
 		return "", nil
 	}
-	if fault := c.Accept(a, ConfigRead); fault != nil {
+	if fault := c.accept(a, ConfigRead, message); fault != nil {
 		return "", fault
 	}
 	if c.API != api.GRPC {
@@ -82,17 +115,26 @@ func (c Client) Content(a api.Answer) (string, *match.Fault) {
 
 // AcceptMissing reads the answer to Read for a configuration that does not exist, as a client with NeedsNotFound does.
 func (c Client) AcceptMissing(a api.Answer) *match.Fault {
-	served := c.API.ServedConfig(a, nil)
+	const otherError = "Reads of a missing configuration get another error than \"not found\""
+	served := c.Served(a)
 
 	switch {
 	case served.Content != "":
 		return &match.Fault{Kind: reports.WrongContent, Text: "Reads of a missing configuration get a content"}
 	case a.IsMissing(), a.LacksRoute():
 		return &match.Fault{Kind: reports.Refused}
-	case c.isRefusal(a) && (!served.NotFound || a.Type == "ErrorResponse"):
-		return &match.Fault{Kind: reports.WrongError, Text: "Reads of a missing configuration get another error than \"not found\""}
+	case a.Type == "ErrorResponse":
+		return &match.Fault{Kind: reports.WrongError, Text: otherError}
+	case !served.NotFound && !c.isRefusal(a) && a.JSON()["success"] != false: // an empty content is as good
+		return nil
 	}
-	return nil
+
+	fault := c.sdk.judge(a, tolerated.MissingConfig)
+	if fault != nil && !served.NotFound && slices.Contains([]string{"errorCode", tolerated.Status}, fault.Property) {
+		fault.Kind = reports.WrongError
+		fault.Text = otherError
+	}
+	return fault
 }
 
 // Changed reads a notification, or the answer to Listen. It reports whether the client learns that the configuration has changed.
@@ -118,9 +160,25 @@ func (c Client) Changed(a api.Answer, config api.Config) (bool, *match.Fault) {
 
 func (c Client) acceptChanges(a api.Answer) *match.Fault {
 	if a.Type == "ConfigChangeNotifyRequest" {
-		return c.decodePayload(a, anyRequest)
+		return cmp.Or(c.decodePayload(a), c.sdk.judge(a, tolerated.Notification))
 	}
-	return c.Accept(a, Listening)
+	return c.accept(a, Listening, listenMessage(a))
+}
+
+func listenMessage(a api.Answer) tolerated.Message {
+	if changed, _ := a.JSON()["changedConfigs"].([]any); len(changed) > 0 {
+		return tolerated.ListenChanged
+	}
+	return tolerated.ListenUnchanged
+}
+
+// ListenFault returns what breaks the client in an answer to Listen over gRPC that reports success. A notification may make up for it, but
+// only the answer tells of a change that has come before the request, or while the client was not connected.
+func (c Client) ListenFault(a api.Answer) *match.Fault {
+	if c.isRefusal(a) {
+		return nil
+	}
+	return c.sdk.judge(a, listenMessage(a))
 }
 
 func tenant(name string) string {
@@ -140,5 +198,5 @@ func (c Client) Token(a api.Answer) (string, *match.Fault) {
 	if token == "" {
 		return "", lacking("accessToken")
 	}
-	return token, c.decode(a.JSON(), login)
+	return token, cmp.Or(c.decode(a.JSON(), login), c.sdk.judge(a, tolerated.Login))
 }

@@ -1,5 +1,9 @@
 // Package official describes the official clients: the requests that each sends, and what it reads of the answers.
 //
+// Which form of a property breaks which client is measured: package tolerated has the data, and measured.go applies it. Write no rule about
+// one property here. The rules in this package are about values that must fit each other, such as the name of a service in its list.
+// The client for C# has no adapter, so source.go has its rules.
+//
 // The same scenarios run for every client, and package reports derives its table of clients from their checks. A new client needs a row
 // in table.go, its name in reports/client_results.go, its variants in compat.yaml, and its mutants in refserver/mutants/clients.go.
 package official
@@ -30,6 +34,7 @@ type Client struct {
 	// Tenant is the name by which it asks for configurations of the default namespace.
 	Tenant string
 
+	sdk sdk
 	connecting
 	reading
 }
@@ -95,11 +100,9 @@ type reading struct {
 	ignoresClusters    bool
 	// order says which lists it drops for their lastRefTime.
 	order listOrder
-	// assumesUsable is true if an instance without healthy, enabled or weight is healthy, enabled and has the weight 1.
-	assumesUsable bool
 
-	// readsSuccess is true if it takes `success: false` for a refusal, except in the answers to a server check and a subscription.
-	readsSuccess bool
+	// needsOutcome is true if it needs `success` or `resultCode`, except in the answer to a server check. Each alone is enough.
+	needsOutcome bool
 	// checksAllTypes is true if it also checks the payload type of answers from which it takes no data.
 	checksAllTypes bool
 	// ignoresTenant is true if it finds a changed configuration by data id and group alone.

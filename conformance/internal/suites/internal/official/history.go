@@ -1,6 +1,8 @@
 package official
 
 import (
+	"cmp"
+
 	"github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
@@ -18,7 +20,7 @@ func (c Client) Check(task string, finders ...Finder) suites.Check {
 	first := func(h engine.History) *match.Fault {
 		for _, find := range finders {
 			if fault := find(h); fault != nil {
-				return fault
+				return c.completed(h, task, fault)
 			}
 		}
 		return nil
@@ -27,6 +29,18 @@ func (c Client) Check(task string, finders ...Finder) suites.Check {
 	return suites.NewCheck("official-clients."+c.ID+"-"+task, func(g gomega.Gomega, h engine.History) {
 		g.Expect(h).To(match.HaveNoFault(first))
 	}).Of("compat")
+}
+
+// completed gives all versions of the client to a fault that does not depend on the version.
+func (c Client) completed(h engine.History, task string, fault *match.Fault) *match.Fault {
+	if fault.Code == undecided {
+		h.Decide(reports.Untestable, "prerequisite", "it is not known whether the client tolerates this: "+cmp.Or(fault.Found, fault.Text))
+	}
+
+	if len(fault.Versions) == 0 {
+		fault.Versions = c.sdk.versionsFor(task)
+	}
+	return fault
 }
 
 // Connects finds why one of the processes could not connect.

@@ -8,25 +8,41 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/match"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
+	"github.com/nacos-tck/nacos-tck/wire/tolerated"
 )
 
-// list reads a push, or an answer that a subscriber gets.
+// list reads a push, or an answer that a subscriber gets after its subscription.
 func (c Client) list(a api.Answer) (map[string]any, *match.Fault) {
 	if a.Type == Queried && c.Refreshes {
-		return c.listIn(a, Queried)
+		return c.listIn(a, Queried, tolerated.Query)
 	}
-	return c.listIn(a, Subscribed)
+
+	messages := []tolerated.Message{tolerated.Subscription, tolerated.SubscribedList}
+	if a.Type == push {
+		messages[0] = tolerated.Push
+	}
+	if isEmpty(a) {
+		messages = slices.Insert(messages, 0, tolerated.LastList)
+	}
+	return c.listIn(a, Subscribed, messages...)
+}
+
+const push = "NotifySubscriberRequest"
+
+func isEmpty(a api.Answer) bool {
+	hosts, _ := a.Hosts()
+	return len(hosts) == 0
 }
 
 // listIn reads a push, or an answer that should have the payload type.
-func (c Client) listIn(a api.Answer, payloadType string) (map[string]any, *match.Fault) {
-	object := a.JSON()
+func (c Client) listIn(a api.Answer, payloadType string, messages ...tolerated.Message) (map[string]any, *match.Fault) {
+	object := Plain(a).JSON()
 
 	var fault *match.Fault
-	if a.Type == "NotifySubscriberRequest" {
-		fault = c.decodePayload(a, anyRequest, a.Type)
+	if a.Type == push {
+		fault = cmp.Or(c.decodePayload(a), c.sdk.judge(a, messages...))
 	} else {
-		fault = c.Accept(a, payloadType)
+		fault = c.accept(a, payloadType, messages...)
 	}
 	if fault != nil {
 		return nil, fault
@@ -59,9 +75,17 @@ func (c Client) AcceptList(a api.Answer) *match.Fault {
 	return fault
 }
 
+// AcceptSubscription reads the answer to Subscribe. It need not have a list, because later lists follow.
+func (c Client) AcceptSubscription(a api.Answer) *match.Fault {
+	if isEmpty(a) {
+		return c.accept(a, Subscribed, tolerated.EmptySubscription)
+	}
+	return c.accept(a, Subscribed, tolerated.Subscription, tolerated.SubscribedList)
+}
+
 // Discovers reads the answer to Discover. The application must get the instance with its metadata.
 func (c Client) Discovers(a api.Answer, service api.Service, address string) *match.Fault {
-	list, fault := c.list(a)
+	list, fault := c.listIn(a, Subscribed, tolerated.Discovery)
 	if fault != nil {
 		return fault
 	}
@@ -70,7 +94,7 @@ func (c Client) Discovers(a api.Answer, service api.Service, address string) *ma
 
 // FindsByQuery is Discovers for the answer to Query.
 func (c Client) FindsByQuery(a api.Answer, service api.Service, address string) *match.Fault {
-	list, fault := c.listIn(a, Queried)
+	list, fault := c.listIn(a, Queried, tolerated.Query)
 	if fault != nil {
 		return fault
 	}
@@ -87,34 +111,33 @@ func (c Client) finds(a api.Answer, list map[string]any, service api.Service, ad
 		return lacking(host)
 	}
 
-	instance, isListed := a.Host(address)
+	instance, isListed := Plain(a).Host(address)
 	if !isListed {
 		return &match.Fault{Kind: reports.MissingEntry, Text: "Lists of instances do not show what was registered"}
 	}
-	return c.checkInstance(instance)
+	return checkInstance(instance)
 }
 
 // checkInstance follows the filter by which clients select the instances that can take requests.
-func (c Client) checkInstance(i api.Host) *match.Fault {
-	for _, p := range []struct {
-		name    string
-		isRight bool
-	}{
-		{"healthy", i.Healthy},
-		{"enabled", i.Enabled},
-		{"weight", i.Weight > 0},
-		{"metadata", i.Metadata["a"] == "b c"},
-	} {
-		isAbsent := i.Raw[p.name] == nil
-		switch {
-		case p.isRight, isAbsent && c.assumesUsable && p.name != "metadata":
-		case isAbsent:
-			return lacking(p.name)
-		default:
-			return &match.Fault{Kind: reports.WrongContent, Text: "Instances are listed with a wrong value of " + match.Quote(p.name)}
-		}
+func checkInstance(i api.Host) *match.Fault {
+	weight, hasWeight := i.Raw["weight"].(float64)
+
+	var wrong string
+	switch {
+	case i.Raw["healthy"] == false:
+		wrong = "healthy"
+	case i.Raw["enabled"] == false:
+		wrong = "enabled"
+	case hasWeight && weight <= 0:
+		wrong = "weight"
+	case i.Raw["metadata"] == nil:
+		return lacking("metadata")
+	case i.Metadata["a"] != "b c":
+		wrong = "metadata"
+	default:
+		return nil
 	}
-	return nil
+	return &match.Fault{Kind: reports.WrongContent, Text: "Instances are listed with a wrong value of " + match.Quote(wrong)}
 }
 
 // Known returns the sorted addresses that a subscriber knows after it has got the lists. The fault says why it has dropped the last list.
@@ -139,7 +162,7 @@ func (c Client) Known(service api.Service, lists []api.Answer) (addresses []stri
 }
 
 func addressesIn(a api.Answer) (addresses []string) {
-	hosts, _ := a.Hosts()
+	hosts, _ := Plain(a).Hosts()
 	for _, h := range hosts {
 		addresses = append(addresses, h.Address)
 	}
@@ -156,16 +179,18 @@ func (c Client) checkChange(list, previous map[string]any, service api.Service) 
 	if fault := checkClusters(list, c.subscribedClusters); fault != nil && !c.ignoresClusters {
 		return fault
 	}
-	if isNull(list, host) {
+	if isNull(list, host) && !c.sdk.isMeasured() {
 		return nullIn(host)
 	}
 	if previous == nil {
 		return nil
 	}
 
-	now, _ := list["lastRefTime"].(float64)
-	before, _ := previous["lastRefTime"].(float64)
+	now, hasTime := list["lastRefTime"].(float64)
+	before, hadTime := previous["lastRefTime"].(float64)
 	switch {
+	case !hasTime && !hadTime:
+		return nil
 	case c.order != anyOrder && now < before:
 		return unusable("Pushes have an earlier `lastRefTime` than the list before, so clients drop them")
 	case c.order == increasing && now == before:
@@ -174,14 +199,15 @@ func (c Client) checkChange(list, previous map[string]any, service api.Service) 
 	return nil
 }
 
+// checkName, checkClusters and checkInstance judge only values of the right type. A client that gets here tolerates the other forms.
 func checkName(list map[string]any, service api.Service, form nameForm) *match.Fault {
-	name, _ := list["name"].(string)
+	name, isText := list["name"].(string)
 	group, _ := list["groupName"].(string)
 	isGrouped := name == service.Group+"@@"+service.Name
 	isApart := name == service.Name && group == service.Group
 
 	switch {
-	case isGrouped && form != groupApart, isApart && form != groupInName:
+	case !isText, isGrouped && form != groupApart, isApart && form != groupInName:
 		return nil
 	case name == "":
 		return lacking("name")
@@ -196,7 +222,7 @@ func checkName(list map[string]any, service api.Service, form nameForm) *match.F
 }
 
 func checkClusters(list map[string]any, requested string) *match.Fault {
-	if clusters, _ := list["clusters"].(string); clusters != requested {
+	if clusters, isText := list["clusters"].(string); isText && clusters != requested {
 		return unusable("Lists of instances have other `clusters` than the request")
 	}
 	return nil

@@ -54,7 +54,6 @@ func TestWhichClientsCanRead(t *testing.T) {
 			`"reachProtectionThreshold":false,"hosts":[{"ip":"127.0.0.1","port":80,"weight":1.0,"healthy":true,"enabled":true,` +
 			`"ephemeral":true,"clusterName":"DEFAULT","metadata":{"a":"b c"}}]}}`
 		success = `{"resultCode":200,"errorCode":0,"success":true,`
-		push    = "NotifySubscriberRequest"
 	)
 	bodies := map[string]string{
 		Subscribed:      success + list,
@@ -82,10 +81,10 @@ func TestWhichClientsCanRead(t *testing.T) {
 		payloadType, old, replacement string
 		broken                        []string
 	}{
-		{Subscribed, `"success":true`, `"success":false`, nil}, // as Polaris answers
+		{Subscribed, `"success":true`, `"success":false`, []string{"go"}}, // as Polaris answers
 		{InstanceChanged, `"success":true`, `"success":false`, []string{"go"}},
 		{InstanceChanged, `"errorCode":0,`, ``, []string{"rust"}},
-		{InstanceChanged, `"resultCode":200`, `"resultCode":500`, []string{"java2", "go", "python", "rust", "csharp"}},
+		{InstanceChanged, `"resultCode":200`, `"resultCode":500`, []string{"java2", "python", "rust", "csharp"}},
 		{InstanceChanged, `"errorCode":0`, `"errorCode":0,"message":null`, []string{"python"}},
 		{Subscribed, `"enabled":true,`, ``, []string{"go", "rust"}},
 		{Subscribed, `"checksum":"",`, ``, []string{"rust"}},

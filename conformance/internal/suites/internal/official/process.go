@@ -1,6 +1,7 @@
 package official
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
+	"github.com/nacos-tck/nacos-tck/wire/tolerated"
 )
 
 // Values are pairs of a name in braces and the text that replaces it in requests. The texts are not escaped.
@@ -84,7 +86,7 @@ func (p *Process) connect() (isConnected bool) {
 	if !c.checksLast {
 		p.setUp()
 	}
-	return !c.needsAck(check) || p.Connection.Await("SetupAckRequest", ackTime)
+	return !c.needsAck(check) || p.Connection.Await(setupAck, ackTime)
 }
 
 // setUp returns when the server knows the connection. Clients repeat the requests that it refuses until then.
@@ -122,19 +124,52 @@ func (c Client) ConnectionFault(h engine.History, name string) *match.Fault {
 		return fault.At(e)
 	}
 
-	if _, hasAck := h.Named(name + "." + ackStep).First(); c.needsAck(check) && !hasAck {
+	ack, hasAck := h.Named(name + "." + ackStep).First()
+	switch {
+	case !c.needsAck(check):
+		return nil
+	case !hasAck:
 		return &match.Fault{Step: e, Kind: reports.MissingMessage, Text: "The server announces its abilities, but sends no `SetupAckRequest`"}
 	}
-	return nil
+	return c.sdk.judge(match.Read(ack).Answer, tolerated.SetupAck).At(ack)
+}
+
+const setupAck = "SetupAckRequest"
+
+// requestsOfNacos are the messages that Nacos may send to any client. The empty type is the end of the stream.
+var requestsOfNacos = []string{
+	"", push, "ConfigChangeNotifyRequest", "ClientDetectionRequest", "ConnectResetRequest", "ClientConfigMetricRequest",
 }
 
 // StreamFault returns why the process with the name reads no pushes and no notifications, or nil.
 func (c Client) StreamFault(h engine.History, name string) *match.Fault {
-	ack, hasAck := h.Named(name + "." + ackStep).First()
-	if !hasAck || !c.stopsAtAck {
+	if c.API != api.GRPC {
 		return nil
 	}
-	return &match.Fault{Step: ack, Kind: reports.WrongContent, Text: "The server sends a `SetupAckRequest` that the client has not asked for"}
+
+	for _, e := range h.Kind(reports.KindPush).Events() {
+		if !strings.HasPrefix(e.Name, name+".") {
+			continue
+		}
+		if fault := c.acceptOnStream(match.Read(e).Type); fault != nil {
+			return fault.At(e)
+		}
+	}
+	return nil
+}
+
+func (c Client) acceptOnStream(payloadType string) *match.Fault {
+	switch {
+	case slices.Contains(requestsOfNacos, payloadType):
+		return nil
+	case payloadType != setupAck:
+		return c.sdk.judgeUnasked(tolerated.UnknownType)
+	case c.awaitsAck:
+		return nil
+	case c.stopsAtAck:
+		return unasked(setupAck)
+	}
+	return c.sdk.judgeUnasked(setupAck)
 }
 
 // Send sends one of the client's requests, and records it.

@@ -7,14 +7,15 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// Clients were recorded with a proxy, apart from the client for C#, whose requests follow its source. What they read is from their
-// sources. Three things differ from the recordings: requests accept no compression, lists name no UDP port, and ids and times are fixed.
+// Clients were recorded with a proxy, apart from the client for C#, whose requests follow its source. The rules for
+// values are from their sources. Three things differ from the recordings: requests accept no compression, lists name no UDP port, and ids and times are fixed.
 var Clients = []Client{java1, java2, golang, python, node, rust, csharp}
 
 // Java3 is the Java client since 3.0. It differs from that of 2.x in its tenant, its abilities and its login.
 var Java3 = func() Client {
 	c := javaOverGRPC("3.2.1", "public", `{"agent":true,"fuzzyWatch":true,"lock":true,"mcp":true}`)
 	c.ID = "java3"
+	c.sdk = sdk{language: "java", major: "3."}
 	c.Logins = []string{"POST /v3/auth/user/login?username={user} password={password}&", javaLogin}
 	return c
 }()
@@ -79,10 +80,8 @@ var java1 = Client{
 		Logins: []string{javaLogin}, LoginHeaders: javaHeaders, Credentials: "accessToken={token}",
 	},
 	SeesEmptyLists: true,
-	reading: reading{
-		decoder:      decoder{required: names{login: "tokenTtl"}},
-		discoveredBy: eitherForm, notifiedBy: groupInName, assumesUsable: true,
-	},
+	sdk:            sdk{language: "java", major: "1."},
+	reading:        reading{discoveredBy: eitherForm, notifiedBy: groupInName},
 }
 
 var java2 = javaOverGRPC("2.5.1", "", `{}`)
@@ -129,10 +128,8 @@ func javaOverGRPC(version, tenant, abilities string) Client {
 		},
 		SeesEmptyLists: true, AfterNotification: ListenAndRead,
 		connecting: connecting{awaitsAck: true},
-		reading: reading{
-			decoder:    decoder{required: names{serviceInfo: "name", login: "tokenTtl"}},
-			notifiedBy: groupApart, ignoresClusters: true, order: notDecreasing, assumesUsable: true,
-		},
+		sdk:        sdk{language: "java", major: "2.", laterMajor: "3."},
+		reading:    reading{notifiedBy: groupApart, ignoresClusters: true, order: notDecreasing},
 	}
 }
 
@@ -173,15 +170,8 @@ var golang = Client{
 		LoginHeaders: map[string]string{"Content-Type": formType, "User-Agent": "Go-http-client/1.1"},
 	},
 	NeedsNotFound: true,
-	reading: reading{
-		decoder: decoder{
-			required: names{"NotifySubscriberRequest": "requestId", login: "tokenTtl"}, // it panics without either
-			types:    merged(typesOfNacos, typed(aBoolean, "tag")),
-
-			needsIntegers: true,
-		},
-		notifiedBy: groupApart, order: increasing, readsSuccess: true,
-	},
+	sdk:           sdk{language: "golang"},
+	reading:       reading{notifiedBy: groupApart, order: increasing, needsOutcome: true},
 }
 
 const (
@@ -223,21 +213,8 @@ var python = Client{
 	},
 	NeedsNotFound: true,
 	connecting:    connecting{awaitsAck: true},
-	reading: reading{
-		decoder: decoder{
-			required: names{serviceInfo: "name groupName", host: "ip port"},
-			notNull: names{
-				anyResponse: "resultCode errorCode message requestId", anyRequest: "headers requestId module",
-				"ServerCheckResponse": "supportAbilityNegotiation", "ConfigQueryResponse": "isBeta tag",
-				"ConfigChangeBatchListenResponse": "changedConfigs", changedConfig: "group dataId tenant",
-				serviceInfo: "cacheMillis hosts lastRefTime checksum allIps reachProtectionThreshold",
-				host:        "instanceId weight healthy enabled ephemeral clusterName serviceName metadata",
-			},
-			types:    merged(typed(aText, texts), typed(aBoolean, "tag")), // it converts texts to numbers
-			booleans: booleansOfPydantic,
-		},
-		notifiedBy: groupApart, order: increasing, assumesUsable: true, checksAllTypes: true, ignoresTenant: true,
-	},
+	sdk:           sdk{language: "python"},
+	reading:       reading{notifiedBy: groupApart, order: increasing, checksAllTypes: true, ignoresTenant: true},
 }
 
 const nodeList = "GET /v1/ns/instance/list?namespaceId=public&serviceName={group}%40%40{service}&clusters=&udpPort=0&clientIP=127.0.0.1" +
@@ -271,6 +248,7 @@ var node = Client{
 		Credentials: "username={user}&password={password}",
 	},
 	NeedsNotFound: true,
+	sdk:           sdk{language: "node"},
 	reading:       reading{discoveredBy: groupInName, notifiedBy: groupInName, subscribedClusters: api.DefaultCluster, ignoresTenant: true},
 }
 
@@ -315,20 +293,8 @@ var rust = Client{
 	Refreshes:         true,
 	AfterNotification: ReadOnly,
 	connecting:        connecting{checksLast: true},
-	reading: reading{
-		decoder: decoder{
-			required: names{
-				anyResponse: "resultCode errorCode", anyRequest: "headers", login: "tokenTtl",
-				"ServerCheckResponse": "connectionId", "ConfigQueryResponse": "content contentType md5 lastModified beta",
-				serviceInfo: "name groupName clusters cacheMillis lastRefTime checksum reachProtectionThreshold",
-				host:        "ip port weight healthy enabled ephemeral metadata",
-			},
-			types: merged(typesOfNacos, typed(aText, "tag")),
-
-			needsIntegers: true,
-		},
-		notifiedBy: eitherForm, ignoresClusters: true, order: notDecreasing, checksAllTypes: true,
-	},
+	sdk:               sdk{language: "rust"},
+	reading:           reading{notifiedBy: eitherForm, ignoresClusters: true, order: notDecreasing, checksAllTypes: true},
 }
 
 const (
@@ -387,6 +353,6 @@ var csharp = Client{
 
 			needsIntegers: true,
 		},
-		notifiedBy: groupApart, order: notDecreasing, assumesUsable: true,
+		notifiedBy: groupApart, order: notDecreasing,
 	},
 }

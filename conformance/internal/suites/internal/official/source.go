@@ -1,35 +1,24 @@
 package official
 
 import (
-	"fmt"
 	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/match"
-	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// decoder has the rules by which the JSON library of a client rejects a whole answer.
+// decoder has the rules by which the JSON library of a client rejects a whole answer. They are taken from its source, for a client that has no
+// adapter. The zero value rejects nothing.
 type decoder struct {
 	// required properties must have a value. Those in notNull may also be absent.
 	required, notNull names
 	// types has the properties whose values the library does not convert.
 	types map[string]jsonType
-	// booleans has the texts and numbers that the library takes for a boolean all the same, in lower case.
-	booleans []string
 	// needsIntegers is true if the library rejects an integer that is written with a fraction or an exponent.
 	needsIntegers bool
-}
-
-// booleansOfPydantic are the values that pydantic 2 converts.
-var booleansOfPydantic = strings.Fields("0 1 f t n y no yes off on false true")
-
-func (d decoder) canRead(value any, want jsonType) bool {
-	isConverted := want == aBoolean && slices.Contains(d.booleans, strings.ToLower(fmt.Sprint(value)))
-	return value == nil || typeOf(value) == want || isConverted
 }
 
 // names has names of properties, separated by spaces. Its keys are payload types, or the following kinds of objects.
@@ -37,7 +26,6 @@ type names map[string]string
 
 const (
 	anyResponse   = "response"
-	anyRequest    = "request"
 	login         = "login"
 	serviceInfo   = "serviceInfo"
 	host          = "hosts"
@@ -69,7 +57,7 @@ func typeOf(value any) jsonType {
 const texts = "message requestId connectionId name groupName clusters checksum instanceId ip clusterName serviceName " +
 	"content contentType md5 encryptedDataKey dataId group tenant accessToken"
 
-// typesOfNacos has the properties that all clients with strict types declare.
+// typesOfNacos has the properties that a client with strict types declares.
 var typesOfNacos = merged(
 	typed(aText, texts),
 	typed(aNumber, "resultCode errorCode cacheMillis lastRefTime port weight lastModified tokenTtl"),
@@ -90,7 +78,7 @@ var integerAsFloat = regexp.MustCompile(`"(resultCode|errorCode|cacheMillis|last
 // decodePayload is decode for a whole answer or message. Only its text shows how the numbers are written.
 func (d decoder) decodePayload(a api.Answer, kinds ...string) *match.Fault {
 	if found := integerAsFloat.FindStringSubmatch(a.Body); found != nil && d.needsIntegers {
-		return unusable("Answers have a fraction or an exponent in `%s`, where clients need an integer", found[1])
+		return noInteger(found[1])
 	}
 	return d.decode(a.JSON(), kinds...)
 }
@@ -128,7 +116,7 @@ func (d decoder) checkPresence(object map[string]any, kind string) *match.Fault 
 }
 
 func (d decoder) decodeProperty(name string, value any) *match.Fault {
-	if want, isTyped := d.types[name]; isTyped && !d.canRead(value, want) {
+	if want, isTyped := d.types[name]; isTyped && value != nil && typeOf(value) != want {
 		return unusable("Answers have %s in `%s`, where clients need %s", typeOf(value), name, want)
 	}
 	if name != serviceInfo && name != host && name != changedConfig {
@@ -155,17 +143,4 @@ func (d decoder) decodeProperty(name string, value any) *match.Fault {
 func isNull(object map[string]any, name string) bool {
 	value, isPresent := object[name]
 	return isPresent && value == nil
-}
-
-func lacking(property string) *match.Fault {
-	return &match.Fault{Kind: reports.MissingProperty, Text: property}
-}
-
-func nullIn(property string) *match.Fault {
-	return unusable("Answers have null in `%s`, which clients cannot read", property)
-}
-
-// unusable returns the fault of an answer that reports success.
-func unusable(format string, args ...any) *match.Fault {
-	return &match.Fault{Kind: reports.WrongSuccess, Text: fmt.Sprintf(format, args...)}
 }
