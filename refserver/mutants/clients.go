@@ -80,7 +80,7 @@ func clientMutants() []Mutant {
 			rewriting(inServerRequest(pushes, `"hosts":\[\]`, `"hosts":null`))).
 			mustFail("wrong-body", tasksOf("java2 csharp", "subscribe")),
 		mutant("compat.empty-subscription-refused", "A subscription to a service without instances is refused.",
-			rewriting(inResponse(subscriptions, `"resultCode":200,"errorCode":0(.*"hosts":\[\].*)"success":true`, refusal))).
+			rewriting(inResponse(subscriptions, `"resultCode":200,"errorCode":0(.*)"success":true(.*"hosts":\[\])`, refusal+"${2}"))).
 			mustFail("wrong-code", tasksOf(clientsOverGRPC, "subscribe-early subscribe-closed")).
 			mayFail(tasksOf(clientsOverGRPC, "subscribe")),
 		mutant("compat.closed-provider-not-pushed", "Subscribers get no push when a provider closes its connection.",
@@ -90,6 +90,9 @@ func clientMutants() []Mutant {
 			rewriting(inRequest(`^ServiceQueryRequest.*tck-client-`, `"cluster":"",("healthyOnly":false,"udpPort":0)`, `"cluster":"other",${1}`))).
 			mustFail("missing", tasksOf(clientsWithQuery, "discover-unsubscribed")).
 			mayFail(tasksOf(clientsOverGRPC, "register stay-alive")),
+		mutant("compat.null-request-id-misread", "A query with null in requestId is read as one for another service.",
+			rewriting(inRequest(`^ServiceQueryRequest.*"requestId":null`, `tck-client-`, "tck-other-"))).
+			mustFail("missing", tasksOf("rust csharp", "discover-unsubscribed")),
 		mutant("compat.missing-config-is-server-error", "The read of a missing configuration gets the code or the status 500.",
 			rewriting(inResponse(configReads, `"errorCode":300`, `"errorCode":500`), inResponse(configReads, `^(HTTP/1.1) 404`, "${1} 500"))).
 			mustFail("wrong-body", tasksOf("go python node", "read-config-early")),

@@ -499,6 +499,7 @@
       requestId: {sent: absent, breaks: [collection]}
       resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
       serviceInfo: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.allIPs: {sent: absent, breaks: [collection]}
       serviceInfo.allIps: {sent: boolean}
       serviceInfo.cacheMillis: {sent: integer, breaks: [boolean, collection]}
       serviceInfo.checksum: {sent: text, breaks: [collection]}
@@ -532,6 +533,7 @@
     list after the last instance:
       serviceInfo.hosts: {sent: array, breaks: ["null", text, integer, boolean, collection]}
     list of a subscriber:
+      serviceInfo.allIPs: {sent: absent, breaks: [collection]}
       serviceInfo.allIps: {sent: boolean}
       serviceInfo.cacheMillis: {sent: integer, breaks: [boolean, collection]}
       serviceInfo.checksum: {sent: text, breaks: [collection]}
@@ -581,17 +583,17 @@
       SetupAckRequest: {sent: absent}
       UnknownRequest: {sent: absent}
     missing configuration:
-      beta: {sent: boolean, breaks: [collection]}
-      content: {sent: absent, breaks: [collection]}
+      beta: {sent: boolean}
+      content: {sent: absent}
       contentType: {sent: absent}
-      encryptedDataKey: {sent: absent, breaks: [collection]}
-      errorCode: {sent: integer, value: "300", values: ["0", "200", "301", "400", "403", "404", "20004", "500"], breaks: [boolean, =403]}
+      encryptedDataKey: {sent: absent}
+      errorCode: {sent: integer, value: "300", values: ["0", "200", "301", "400", "403", "404", "20004", "500"], breaks: [=403]}
       isBeta: {sent: absent}
-      lastModified: {sent: integer, breaks: [boolean]}
-      md5: {sent: absent}
-      message: {sent: text, breaks: [collection]}
-      requestId: {sent: absent}
-      resultCode: {sent: integer, value: "500", values: ["0", "200", "301", "400", "403", "404", "20004"]}
+      lastModified: {sent: integer, breaks: [collection]}
+      md5: {sent: absent, breaks: [collection]}
+      message: {sent: text}
+      requestId: {sent: absent, breaks: [collection]}
+      resultCode: {sent: integer, value: "500", values: ["0", "200", "301", "400", "403", "404", "20004"], breaks: [collection]}
       success: {sent: boolean, value: "false", values: ["true"]}
       tag: {sent: absent}
     notification:
@@ -618,6 +620,7 @@
       requestId: {sent: absent, breaks: [collection]}
       resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
       serviceInfo: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.allIPs: {sent: absent, breaks: [collection]}
       serviceInfo.allIps: {sent: boolean}
       serviceInfo.cacheMillis: {sent: integer, breaks: [boolean, collection]}
       serviceInfo.checksum: {sent: text, breaks: [collection]}
@@ -670,6 +673,7 @@
       requestId: {sent: absent, breaks: [collection]}
       resultCode: {sent: integer, value: "200", values: ["0", "500"], breaks: ["null", text, boolean, collection, =0, =500]}
       serviceInfo: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      serviceInfo.allIPs: {sent: absent, breaks: [collection]}
       serviceInfo.allIps: {sent: boolean}
       serviceInfo.cacheMillis: {sent: integer, breaks: [boolean, collection]}
       serviceInfo.checksum: {sent: text, breaks: [collection]}

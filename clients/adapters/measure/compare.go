@@ -17,7 +17,6 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/reports"
-	"github.com/nacos-tck/nacos-tck/wire/tolerated"
 )
 
 // tasksOfCells are the tasks that the table of clients has for a server without authentication.
@@ -134,10 +133,16 @@ func (s *sdk) enterFailures(failed map[*task]error, failures map[cell][]error) {
 	}
 }
 
-// failedTasks returns the tasks that fail twice on a server. The second try has its own process, because another task may have ended the first.
+// failedTasks returns the tasks that fail twice on a server, and work on the reference server: the table does not blame a server for a
+// defect of an SDK. The second try has its own process, because another task may have ended the first.
 func (s *sdk) failedTasks(ctx context.Context, server netip.AddrPort) (map[*task]error, error) {
 	suspects, err := s.doOn(ctx, server, tasksOfCells)
 	if err != nil {
+		return nil, err
+	}
+
+	controls := newControls(slices.Collect(maps.Keys(suspects)))
+	if err := s.try(ctx, slices.Collect(maps.Values(controls)), fullPatience); err != nil {
 		return nil, err
 	}
 
@@ -145,7 +150,12 @@ func (s *sdk) failedTasks(ctx context.Context, server netip.AddrPort) (map[*task
 	failed := map[*task]error{}
 
 	var running errgroup.Group
-	for t := range suspects {
+	for t, control := range controls {
+		if control.last.failure != nil {
+			fmt.Fprintf(s.log, "%s: not counted, because it fails on the reference server too: %v\n", s, t.failure(control.last.failure))
+			continue
+		}
+
 		running.Go(func() error {
 			again, err := s.doOn(ctx, server, []*task{t})
 
@@ -156,19 +166,6 @@ func (s *sdk) failedTasks(ctx context.Context, server netip.AddrPort) (map[*task
 		})
 	}
 	return failed, running.Wait()
-}
-
-// canDo is false for a task that the SDK cannot do on Nacos either.
-func (p *process) canDo(t *task) bool {
-	switch t {
-	case losingClosed:
-		return p.conn.Hello.Has(adapter.GRPC)
-	case losingLast:
-		return slices.ContainsFunc(tolerated.Measured(), func(s tolerated.SDK) bool {
-			return s.Language == p.language && s.Messages[tolerated.LastList] != nil
-		})
-	}
-	return true
 }
 
 // doOn does the tasks in one process, and returns those that fail.
@@ -182,7 +179,7 @@ func (s *sdk) doOn(ctx context.Context, server netip.AddrPort, tasks []*task) (m
 	failures := make([]error, len(tasks))
 	var running sync.WaitGroup
 	for i, t := range tasks {
-		if p.canDo(t) {
+		if t != losingClosed || p.conn.Hello.Has(adapter.GRPC) {
 			running.Go(func() { failures[i] = doOnServer(p.newApplication(ctx, fullPatience), server, t) })
 		}
 	}

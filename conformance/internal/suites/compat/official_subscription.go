@@ -146,8 +146,8 @@ func (s *subscriber) update() []api.Answer {
 	s.lists = append(s.lists, pushes[s.pushes:]...)
 	s.pushes = len(pushes)
 
-	if s.client.Refreshes && s.session.Now().After(s.nextRefresh) {
-		s.ask("poll", s.client.Query)
+	if s.client.Refresh != "" && s.session.Now().After(s.nextRefresh) {
+		s.ask("poll", s.client.Refresh)
 	}
 	return s.lists
 }

@@ -24,8 +24,6 @@ type Client struct {
 
 	// SeesEmptyLists is false for a client that keeps its last list when no instance is left.
 	SeesEmptyLists bool
-	// Refreshes is true for a client that repeats Query beside its subscription; see RefreshInterval.
-	Refreshes bool
 	// NeedsNotFound is true for a client that reads a missing configuration without an error only if the server says "not found".
 	// The clients for Java and C# hide other errors too, and the client for Rust returns an error in both cases.
 	NeedsNotFound bool
@@ -60,6 +58,8 @@ type Requests struct {
 	Discover, Subscribe string
 	// Query asks for instances over gRPC without a subscription. It is empty for a client that always subscribes.
 	Query string
+	// Refresh is the query that some clients repeat beside their subscription; see RefreshInterval.
+	Refresh string
 
 	Publish, Read, Listen string
 

@@ -13,7 +13,7 @@ import (
 
 // list reads a push, or an answer that a subscriber gets after its subscription.
 func (c Client) list(a api.Answer) (map[string]any, *match.Fault) {
-	if a.Type == Queried && c.Refreshes {
+	if a.Type == Queried && c.Refresh != "" {
 		return c.listIn(a, Queried, tolerated.Query)
 	}
 
@@ -62,7 +62,7 @@ func (c Client) listIn(a api.Answer, payloadType string, messages ...tolerated.M
 	return inner, nil
 }
 
-// RefreshInterval returns the time from a list to the next Query: six times its cacheMillis, within limits. With Nacos it is a minute.
+// RefreshInterval returns the time from a list to the next Refresh: six times its cacheMillis, within limits. With Nacos it is a minute.
 func RefreshInterval(list api.Answer) time.Duration {
 	millis, _ := list.Content()["cacheMillis"].(float64)
 	seconds := min(max(6*millis/1000, 1), 60)

@@ -255,6 +255,7 @@ var node = Client{
 const (
 	rustService   = `"headers":{},"requestId":"5","namespace":"public","serviceName":"{service}","groupName":"{group}"}`
 	rustSubscribe = `SubscribeServiceRequest {"subscribe":true,"clusters":"",` + rustService
+	rustQuery     = `ServiceQueryRequest {"cluster":"","healthyOnly":false,"udpPort":0,` + rustService
 	rustInstance  = `"instance":{"instanceId":null,"ip":"{ip}","port":{port},"weight":1.0,"healthy":true,"enabled":true,"ephemeral":true,` +
 		`"clusterName":"DEFAULT","serviceName":null,"metadata":{"a":"b c"}},`
 	rustConfig = `"headers":{},"requestId":"5","tenant":"","dataId":"{dataId}","group":"{group}"}`
@@ -281,7 +282,8 @@ var rust = Client{
 		Deregister: `InstanceRequest {"type":"deregisterInstance",` + rustInstance + rustService,
 		Discover:   rustSubscribe,
 		Subscribe:  rustSubscribe,
-		Query:      `ServiceQueryRequest {"cluster":"","healthyOnly":false,"udpPort":0,` + rustService,
+		Query:      strings.Replace(rustQuery, `"requestId":"5"`, `"requestId":null`, 1),
+		Refresh:    rustQuery,
 
 		Publish: `ConfigPublishRequest {"content":"{content}","casMd5":null,"additionMap":{"encryptedDataKey":""},` + rustConfig,
 		Read:    `ConfigQueryRequest {` + rustConfig,
@@ -290,7 +292,6 @@ var rust = Client{
 
 		Logins: []string{"POST /v1/auth/login?username={user}&password={password}"}, LoginHeaders: map[string]string{"Accept": "*/*"},
 	},
-	Refreshes:         true,
 	AfterNotification: ReadOnly,
 	connecting:        connecting{checksLast: true},
 	sdk:               sdk{language: "rust"},
@@ -301,6 +302,7 @@ const (
 	csharpRequest   = `"headers":{},"requestId":null}`
 	csharpService   = `"namespace":"public","serviceName":"{service}","groupName":"{group}",` + csharpRequest
 	csharpSubscribe = `SubscribeServiceRequest {"subscribe":true,"clusters":"",` + csharpService
+	csharpQuery     = `ServiceQueryRequest {"cluster":"","healthyOnly":false,"udpPort":0,` + csharpService
 	csharpInstance  = `"instance":{"instanceId":null,"ip":"{ip}","port":{port},"weight":1,"healthy":true,"enabled":true,"ephemeral":true,` +
 		`"clusterName":"DEFAULT","serviceName":null,"metadata":{"a":"b c"}},`
 	csharpConfig  = `{"tenant":"","dataId":"{dataId}","group":"{group}",`
@@ -329,7 +331,8 @@ var csharp = Client{
 		Deregister: `InstanceRequest {"type":"deregisterInstance",` + csharpInstance + csharpService,
 		Discover:   csharpSubscribe,
 		Subscribe:  csharpSubscribe,
-		Query:      `ServiceQueryRequest {"cluster":"","healthyOnly":false,"udpPort":0,` + csharpService,
+		Query:      csharpQuery,
+		Refresh:    csharpQuery,
 
 		Publish: "ConfigPublishRequest " + csharpConfig + `"content":"{content}",` +
 			`"additionMap":{"tag":null,"appName":null,"betaIps":null,"type":"text","encryptedDataKey":""},` + csharpRequest,
@@ -340,8 +343,8 @@ var csharp = Client{
 		Logins:       []string{"POST /v1/auth/users/login username={user}&password={password}"},
 		LoginHeaders: map[string]string{"Content-Type": formType},
 	},
-	SeesEmptyLists: true, Refreshes: true,
-	connecting: connecting{stopsAtAck: true},
+	SeesEmptyLists: true,
+	connecting:     connecting{stopsAtAck: true},
 	reading: reading{
 		decoder: decoder{
 			required: names{serviceInfo: "name", login: "tokenTtl"},
