@@ -51,7 +51,7 @@ SEQUENTIAL := ./bench/audit ./bench/compare ./bench/history ./bench/internal/thr
 	./internal/test/architecture ./upgrade/plan ./upgrade/runbook ./internal/yamlfile ./refserver/behaviour/... \
 	./refserver/internal/httpapi/jackson ./refserver/internal/java ./refserver/internal/paramcheck ./refserver/internal/table ./wire/api
 # The official Go client replaces its connection without a lock.
-RACY := ./fixtures/nacossdk
+RACY := ./fixtures/nacossdk ./clients/adapters/measure
 PLAIN := $(VIRTUAL) $(SEQUENTIAL) $(RACY)
 except = $(filter-out $(shell $(GO) list $(1)),$(shell $(GO) list ./...))
 

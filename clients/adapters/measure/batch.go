@@ -52,7 +52,8 @@ func (s *sdk) open(ctx context.Context) (*process, error) {
 		return nil, err
 	}
 
-	p.conn, err = adapter.Open(ctx, s.start, adapter.Environment{Home: p.home, Port: port}, func(m adapter.Message) { p.latest.Store(m.Listener, m) })
+	onEvent := func(m adapter.Message) { p.latest.Store(m.Listener, m) }
+	p.conn, err = adapter.Open(ctx, s.start, adapter.Environment{Home: p.home, Port: port}, onEvent)
 	if err != nil {
 		return nil, errors.Join(err, os.RemoveAll(p.home))
 	}

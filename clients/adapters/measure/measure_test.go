@@ -8,13 +8,11 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/clients/adapters/golang"
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
-	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/wire/tolerated"
 )
 
 // TestStoredResultIsRepeated measures one property again, with the Go SDK that nacos-tck has built in.
 func TestStoredResultIsRepeated(t *testing.T) {
-	testenv.Repetitive(t) // the SDK has data races
 	t.Setenv(adapter.HomeVariable, t.TempDir())
 
 	serve := func(_ context.Context, _ adapter.Environment, in io.Reader, out io.Writer) error {
@@ -59,11 +57,14 @@ func TestTriesDecide(t *testing.T) {
 
 func TestVersionsWithOneResultShareAnEntry(t *testing.T) {
 	result := func(sent tolerated.Form, versions ...string) tolerated.SDK {
-		return tolerated.SDK{Language: "java", Versions: versions, Messages: map[tolerated.Message]tolerated.Properties{tolerated.Push: {"a": {Sent: sent}}}}
+		found := map[tolerated.Message]tolerated.Properties{tolerated.Push: {"a": {Sent: sent}}}
+		return tolerated.SDK{Language: "java", Versions: versions, Messages: found}
 	}
 
 	var all []tolerated.SDK
-	for _, added := range []tolerated.SDK{result(tolerated.Text, "3"), result(tolerated.Text, "1"), result(tolerated.Text, "2"), result(tolerated.Null, "2")} {
+	for _, added := range []tolerated.SDK{
+		result(tolerated.Text, "3"), result(tolerated.Text, "1"), result(tolerated.Text, "2"), result(tolerated.Null, "2"),
+	} {
 		file, err := tolerated.Write(merge(all, added))
 		if err == nil {
 			all, err = tolerated.Read(file)

@@ -25,7 +25,7 @@ type Client struct {
 	// SeesEmptyLists is false for a client that keeps its last list when no instance is left.
 	SeesEmptyLists bool
 	// NeedsNotFound is true for a client that reads a missing configuration without an error only if the server says "not found".
-	// The clients for Java and C# hide other errors too, and the client for Rust returns an error in both cases.
+	// The clients for Java and C# hide most other errors too, and the client for Rust returns an error in both cases.
 	NeedsNotFound bool
 	// AfterNotification is what the client does when it is notified over gRPC that a configuration has changed.
 	AfterNotification Reaction

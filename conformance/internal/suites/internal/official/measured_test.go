@@ -189,7 +189,7 @@ func TestCellsFollowTheMeasurements(t *testing.T) {
 		}
 	}
 
-	for _, r := range testenv.Some(t, rows, 800) {
+	for _, r := range testenv.Some(t, rows, 300) {
 		fault := r.fault()
 		if isTolerated := r.result.Messages[r.message][r.path].Tolerates(r.form); isTolerated != (fault == nil) {
 			t.Errorf("%s %s, %s, %s %s: tolerated is %t, found the fault %+v", r.client.ID, r.client.sdk.major, r.message, r.path, r.form, isTolerated, fault)

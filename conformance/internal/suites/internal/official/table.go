@@ -7,8 +7,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// Clients were recorded with a proxy, apart from the client for C#, whose requests follow its source. The rules for
-// values are from their sources. Three things differ from the recordings: requests accept no compression, lists name no UDP port, and ids and times are fixed.
+// Clients were recorded with a proxy, apart from the client for C#, whose requests follow its source. The rules for values are from their
+// sources. Three things differ from the recordings: requests accept no compression, lists name no UDP port, and ids and times are fixed.
 var Clients = []Client{java1, java2, golang, python, node, rust, csharp}
 
 // Java3 is the Java client since 3.0. It differs from that of 2.x in its tenant, its abilities and its login.
