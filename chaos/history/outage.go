@@ -74,14 +74,17 @@ func ofBestSubject(operations []Entry, chosen func(Entry) bool) []Entry {
 	return slices.DeleteFunc(slices.Clone(operations), func(e Entry) bool { return e.Name != best || !chosen(e) })
 }
 
-// shortestPeriod returns the median time between two operations of the actor that is most often active.
+// shortestPeriod returns the median time between two operations of the actor that is most often active. It passes over
+// the actors that work for less than half of the time, such as the fast writers before a fault: they cannot have seen most outages.
 func shortestPeriod(operations []Entry) (shortest time.Duration) {
+	lengthOf := func(list []Entry) time.Duration { return list[len(list)-1].Start - list[0].Start }
+
 	for _, list := range bySeries(operations) {
 		var gaps []time.Duration
 		for i := 1; i < len(list); i++ {
 			gaps = append(gaps, list[i].Start-list[i-1].Start)
 		}
-		if len(gaps) == 0 {
+		if len(gaps) == 0 || lengthOf(list) < lengthOf(operations)/2 {
 			continue
 		}
 		slices.Sort(gaps)

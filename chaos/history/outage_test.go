@@ -37,3 +37,21 @@ func TestAnOutageIsThatOfAClientThatFailsOver(t *testing.T) {
 		}
 	}
 }
+
+func TestAShortBurstOfWritesDoesNotSharpenTheResolution(t *testing.T) {
+	var writes []history.Entry
+	add := func(client string, at time.Duration) {
+		writes = append(writes, history.Entry{Operation: &history.Operation{Subject: history.Subject{Name: "service"}, Client: client}, Start: at, End: at})
+	}
+
+	for i := range time.Duration(5) {
+		add("burst", i*time.Millisecond)
+	}
+	for i := range time.Duration(5) {
+		add("writer", (i+1)*5*time.Second)
+	}
+
+	if found := history.OutageOf(writes, func(history.Entry) bool { return true }); found.Resolution != 5*time.Second {
+		t.Errorf("expected a resolution of 5 s, found %s", found.Resolution)
+	}
+}

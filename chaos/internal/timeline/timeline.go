@@ -122,7 +122,8 @@ func describeWrites(h *history.History, failing time.Duration) string {
 		worst.Longest = max(worst.Longest, o.Longest)
 		worst.Resolution = max(worst.Resolution, o.Resolution)
 	}
-	resolution := reports.Duration(worst.Resolution.Round(time.Second))
+
+	resolution := reports.Duration(max(worst.Resolution.Round(time.Second), time.Second))
 	switch {
 	case worst.Resolution == 0:
 		return "writes failed for up to " + reports.Duration(failing)
