@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"go.yaml.in/yaml/v4"
+
 	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -139,21 +141,19 @@ func worse(mildestFirst []string, a, b string) string {
 	return a
 }
 
+// keysOf returns a line of YAML for each key of a rule.
 func keysOf(rule reports.Signature) (text string) {
 	const indent = "            "
-	add := func(key string, words reports.Words) {
-		if words != "" {
-			text += fmt.Sprintf("%s%s: [%s]\n", indent, key, strings.Join(words.List(), ", "))
-		}
+
+	var keys yaml.Node
+	_ = keys.Encode(rule) // a signature has only texts
+	for _, node := range keys.Content {
+		node.Style = yaml.FlowStyle
 	}
 
-	add("data", rule.Data)
-	add("writes", rule.Writes)
-	add("lastWrite", rule.LastWrite)
-	add("fault", rule.Fault)
-	add("written", rule.Written)
-	add("given", rule.Given)
-	add("read", rule.Read)
-	add("wrong", rule.Wrong)
-	return text + fmt.Sprintf("%snodes: %s\n%slasts: %s\n", indent, rule.Nodes, indent, rule.Lasts)
+	encoded, _ := yaml.Marshal(&keys)
+	for line := range strings.Lines(string(encoded)) {
+		text += indent + line
+	}
+	return text
 }
