@@ -10,6 +10,9 @@ import (
 // Assemble returns the outcome of a run from its log.
 func Assemble(log *reports.Log) *reports.Run {
 	run := reports.NewRun(log)
+	if log.Header.Kind == reports.ChaosRun {
+		addRefusedRequests(run, log.End)
+	}
 	run.Unmatched = Apply(log.Expectations, run.Checks)
 
 	confirmation := log.Confirmation()
