@@ -26,6 +26,7 @@ const (
 	EventLateness    = "lateness"     // the Lateness of the whole scenario
 	EventNotPrepared = "not-prepared" // why the data could not be written before the first fault
 	EventMissingPart = "missing-part" // a MissingPart
+	EventNotStored   = "not-stored"   // a NotStored
 	EventReplaced    = "replaced"     // why the scenario begins again on a new cluster
 )
 
@@ -44,6 +45,8 @@ type History struct {
 	// Snapshots are the requests for Raft snapshots, and Loads what the nodes have shown of loading snapshots.
 	Snapshots []Snapshot
 	Loads     []Loads
+	// NotStored is empty for a scenario without a restart.
+	NotStored []NotStored
 	// Usage has measurements of all nodes: before the faults, in each, and at the end.
 	Usage [][]cluster.Usage
 	// Crashes are sentences about the panics and exceptions that the nodes have printed.
@@ -63,6 +66,12 @@ type History struct {
 	Offset time.Duration
 	// Start is the time of day from which all times count. The events do not have it, so Decode leaves it zero.
 	Start time.Time
+}
+
+// NotStored is a configuration that a node does not serve at the end of a scenario, and does not show in its database either.
+type NotStored struct {
+	Node int    `json:"node"`
+	Key  string `json:"key"`
 }
 
 // MissingPart is a part of the workload that the server cannot do.
@@ -204,6 +213,9 @@ func (h *History) add(entry Entry, lastRead map[series]Entry) (err error) {
 	case e.Name == EventMissingPart:
 		h.MissingParts = append(h.MissingParts, MissingPart{})
 		err = json.Unmarshal(e.Data, &h.MissingParts[len(h.MissingParts)-1])
+	case e.Name == EventNotStored:
+		h.NotStored = append(h.NotStored, NotStored{})
+		err = json.Unmarshal(e.Data, &h.NotStored[len(h.NotStored)-1])
 	case e.Name == EventCrash:
 		h.Crashes = append(h.Crashes, "")
 		err = json.Unmarshal(e.Data, &h.Crashes[len(h.Crashes)-1])

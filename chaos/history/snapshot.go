@@ -83,6 +83,12 @@ func (h *History) MissesSnapshot(f Fault, node int) bool {
 	return isAway && f.Has(node) && slices.ContainsFunc(h.Snapshots, isMeanwhile)
 }
 
+// HasLoaded reports whether a node was seen to load a snapshot of a Raft group, its own or that of the leader.
+func (h *History) HasLoaded(node int, group string) bool {
+	isOfGroup := func(s cluster.LoadedSnapshot) bool { return s.Group == group }
+	return slices.ContainsFunc(h.Loads, func(l Loads) bool { return l.Node == node && slices.ContainsFunc(l.Snapshots, isOfGroup) })
+}
+
 func (h *History) recovery(node int, isFromLeader bool) Recovery {
 	r := Recovery{Node: node, IsFromLeader: isFromLeader}
 	for _, loads := range h.Loads {

@@ -33,6 +33,7 @@ const (
 	CopyNotRepaired     = "copy-not-repaired"
 	NotNotified         = "not-notified"
 	HiddenAfterSnapshot = "hidden-after-snapshot"
+	HiddenAfterStart    = "hidden-after-start"
 	MissingDuringChange = "missing-during-change"
 )
 

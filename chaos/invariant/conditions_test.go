@@ -20,6 +20,8 @@ type example struct {
 	fault       history.Fault
 	anomaly     history.Anomaly
 	snapshots   []history.Snapshot
+	loads       []history.Loads
+	notStored   []history.NotStored
 	isUpgrade   bool
 }
 
@@ -50,6 +52,7 @@ func exampleWith(edits ...edit) (examination, history.Anomaly) {
 	h := &history.History{
 		Nodes: 3, IsUpgrade: x.isUpgrade, Writes: []history.Entry{x.write}, Reads: append([]history.Entry{x.read}, x.others...),
 		Faults: []history.Fault{x.fault}, Anomalies: []history.Anomaly{x.anomaly}, Snapshots: x.snapshots,
+		Loads: x.loads, NotStored: x.notStored,
 	}
 
 	return examination{History: h, Limits: LimitsOf("2.5"), kinds: []history.Kind{history.HTTPInstances}}, x.anomaly
@@ -105,6 +108,16 @@ func snapshotAt(node int, second time.Duration, groups ...string) edit {
 	return func(x *example) {
 		x.snapshots = []history.Snapshot{{Node: node, Groups: groups, End: second * time.Second}}
 	}
+}
+
+func loadAt(node int, group string) edit {
+	return func(x *example) {
+		x.loads = []history.Loads{{Node: node, Snapshots: []cluster.LoadedSnapshot{{Group: group, IsFromLeader: true}}}}
+	}
+}
+
+func notStoredAt(node int, key string) edit {
+	return func(x *example) { x.notStored = []history.NotStored{{Node: node, Key: key}} }
 }
 
 func inSet(x *example) {
@@ -171,8 +184,8 @@ var conditions = map[string]struct {
 	},
 	"hidden-after-start": {
 		holds: isHiddenAfterStart, given: []edit{of(history.Configurations), faultOn(0, 1, 2), slowInjection},
-		still: []edit{writeAt(11), readAt(10), faultOn(1, 2), secondLacksIt},
-		not:   []edit{writeAt(12), readAt(9), faultOn(2), faultOn(0, 1), fault(cluster.Pause), showsOldValue, nobodyShowsIt},
+		still: []edit{writeAt(11), readAt(10), faultOn(1, 2), secondLacksIt, notStoredAt(1, "key"), notStoredAt(2, "other")},
+		not:   []edit{writeAt(12), readAt(9), faultOn(2), faultOn(0, 1), fault(cluster.Pause), showsOldValue, nobodyShowsIt, notStoredAt(2, "key")},
 	},
 	"hidden-after-erase": {
 		holds: hasCause("persistent-instances", "hidden-after-erase"), given: []edit{of(history.PersistentInstances), fault(cluster.Erase), showsOtherItem},
@@ -186,6 +199,11 @@ var conditions = map[string]struct {
 			writeAt(11), readAt(9), readAt(51), lasting, symptom(history.Stale), faultOn(1), fault(cluster.Pause), fault(cluster.Erase),
 			snapshotAt(1, 10, "group"), snapshotAt(2, 11, "group"), snapshotAt(2, 10), answer("/instance/list"), answer("/ns/service key"),
 		},
+	},
+	"a snapshot that the run has not asked for": {
+		holds: hasCause("metadata", HiddenAfterSnapshot), given: []edit{of(history.Metadata), loadAt(2, groupOfUpdates), answer("/instance/list key")},
+		still: []edit{fault(cluster.Erase)},
+		not:   []edit{lasting, loadAt(1, groupOfUpdates), loadAt(2, "nacos_config"), faultOn(1), writeAt(11), answer("/instance/list")},
 	},
 	"removal-not-loaded": {
 		holds: hasCause("persistent-instances", "removal-not-loaded"),

@@ -31,6 +31,7 @@ func findingWith(edits ...findingEdit) (examination, readback.Finding) {
 	e.Offset = logOffset
 	f := readback.Finding{Code: readback.Differs, Node: 2, Suspects: []int{2}, From: logOffset + 30*time.Second, WrittenAt: logOffset + 5*time.Second}
 	f.Write = "create-service.v1"
+	f.CreatedAt = f.WrittenAt
 	f.Wrong = []string{reports.WrongMissing}
 
 	for _, each := range edits {
@@ -82,6 +83,15 @@ func wrongAs(ways ...string) findingEdit {
 
 func atNodeCount(count int) findingEdit {
 	return inFinding(func(f *readback.Finding) { f.WrongNodes = count })
+}
+
+// wrongBetween is for an item that was created at the start of the history.
+func wrongBetween(from, until time.Duration) findingEdit {
+	return inFinding(func(f *readback.Finding) {
+		f.CreatedAt = logOffset
+		f.From = logOffset + from*time.Second
+		f.Until = logOffset + until*time.Second
+	})
 }
 
 func forGood(_ *examination, f *readback.Finding) { f.IsForGood = true }
@@ -270,6 +280,14 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 				withCode(readback.NotShown), differingIn("protectThreshold"), inFinding(func(f *readback.Finding) { f.Suspects = []int{1} }),
 			},
 		},
+		"copy-expired": {
+			given: edits{ephemeral, wrongBetween(180, 190)},
+			still: edits{atNodeCount(2), differingIn("serviceList[a].ipCount")},
+			not: edits{
+				wrongBetween(179, 189), wrongBetween(180, 191), atNodeCount(3), persistent, differingIn("weight"),
+				inFinding(func(f *readback.Finding) { f.IsLasting = true }),
+			},
+		},
 		"history-id-differs": {
 			given: edits{byRead("get-history"), inHistory(faultOn(1))},
 			not:   edits{byRead("list-history"), writtenBy(2), wrongAs("content", reports.WrongForeign)},
@@ -336,8 +354,11 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		},
 		HiddenAfterSnapshot: {
 			given: edits{ownSnapshot, afterWrites("update"), persistent, differingIn("weight")},
-			still: edits{missedSnapshot, writtenAt(20)},
-			not:   edits{noSnapshot, afterWrites("register"), differingIn("port"), writtenAt(21), forGood},
+			still: edits{missedSnapshot, writtenAt(20), inHistory(loadAt(2, groupOfUpdates))},
+			not: edits{
+				noSnapshot, afterWrites("register"), differingIn("port"), writtenAt(21), forGood, inHistory(loadAt(2, "nacos_config")),
+				together(inHistory(loadAt(2, groupOfUpdates)), forGood),
+			},
 		},
 		"unhealthy-after-start": {
 			given: edits{afterWrites("set-health"), persistent, differingIn("healthy")},

@@ -3,8 +3,11 @@ package invariant
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
+
+	"go.yaml.in/yaml/v4"
 
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/internal/test/golden"
@@ -92,6 +95,8 @@ var vocabulary = []struct{ key, words, meaning string }{
 	{"given", "only-in-entries", "all differences are in entries of lists, such as the clusters of a service"},
 	{"given", "near-change, over-v3", "the read came within a minute of a change; it was a read of a configuration over v3"},
 	{"given", "without-checks, instance-listed", "the instance has no health checks; the list has the instance, but not its update"},
+	{"given", "updates-from-snapshot", "the node was seen to load a Raft snapshot with the updates of instances, also one that the run has not asked for"},
+	{"given", "still-stored", "the node does not lack the configuration in its database too. A scenario with a restart asks that at its end"},
 	{"given", "taken-for-ephemeral", `the server has refused a write because the service "is ephemeral"`},
 	{"given", "serves-missed-writes", "since its start, the node lacks one configuration, but serves others that it has missed"},
 	{"given", "service-forgotten", "since its start without data, the node has shown nothing of the service, which all others have"},
@@ -126,23 +131,19 @@ func TestPageOfRulesIsGenerated(t *testing.T) {
 }
 
 func describeRule(rule requirements.Symptom) string {
-	w := rule.Where
+	var keys yaml.Node
+	_ = keys.Encode(rule.Where) // a signature has only texts
+
 	var parts []string
-	add := func(key string, words reports.Words) {
-		if words != "" {
-			parts = append(parts, key+": "+strings.ReplaceAll(strings.Join(words.List(), ", "), "|", `\|`))
+	for pair := range slices.Chunk(keys.Content, 2) {
+		var words []string
+		for _, word := range pair[1].Content {
+			words = append(words, word.Value)
+		}
+
+		if value := cmp.Or(pair[1].Value, strings.Join(words, ", ")); value != "" {
+			parts = append(parts, pair[0].Value+": "+strings.ReplaceAll(value, "|", `\|`))
 		}
 	}
-
-	add("data", w.Data)
-	add("writes", w.Writes)
-	add("lastWrite", w.LastWrite)
-	add("fault", w.Fault)
-	add("written", w.Written)
-	add("given", w.Given)
-	add("read", w.Read)
-	add("wrong", w.Wrong)
-	add("nodes", reports.Words(w.Nodes))
-	add("lasts", reports.Words(w.Lasts))
 	return cmp.Or(strings.Join(parts, "; "), "no signature")
 }

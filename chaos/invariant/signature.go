@@ -105,6 +105,13 @@ func isAroundDowntime(f history.Fault, at time.Duration) bool {
 	return f.Start-time.Second <= at && at <= f.End+switchTime
 }
 
+// isAtCopyExpiry takes the age of an instance at the start of a gap, and the length of that gap. A node drops its copy of a client three
+// minutes after the last renewal, and gets it back when the nodes next compare their copies.
+func isAtCopyExpiry(age, length time.Duration) bool {
+	const copyLifetime, twoComparisons = 3 * time.Minute, 10 * time.Second
+	return age >= copyLifetime && length <= twoComparisons
+}
+
 // timesOfWrite returns the words of Signature.Written.
 func (e examination) timesOfWrite(f history.Fault, w wrongNode) []string {
 	if w.write == nil {
@@ -154,9 +161,13 @@ func (e examination) givenOfRun(w wrongNode) []string {
 		"on-1.x":                    e.is1x(),
 		"since-2.0":                 !e.is1x(),
 		"on-line-2.5":               e.line == "2.5",
+		"updates-from-snapshot":     e.HasLoaded(w.node, groupOfUpdates),
 		reports.GivenFailedSnapshot: hasFailedSnapshot && !w.signature.Data.Has(ephemeralData),
 	})
 }
+
+// groupOfUpdates is the Raft group with the weights and the metadata that operators have set for instances.
+const groupOfUpdates = "naming_instance_metadata"
 
 // The kinds of data that are no history.Kind.
 const (

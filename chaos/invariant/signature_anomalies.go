@@ -106,9 +106,6 @@ func (e examination) givenOfAnomaly(a history.Anomaly) []string {
 	// A node also loads the recent changes of configurations every 30 s.
 	const loadTime = time.Minute
 
-	// A node drops its copy of a client three minutes after the last renewal, and gets it back when the nodes next compare their copies.
-	const copyLifetime, twoComparisons = 3 * time.Minute, 10 * time.Second
-
 	read := a.First()
 	proof, isExceeded := e.Exceeded(e.History, a)
 	answer := read.Answer.Data
@@ -130,7 +127,8 @@ func (e examination) givenOfAnomaly(a history.Anomaly) []string {
 		"other-nodes-right":   rightNodes > 0 && rightNodes == e.Nodes-1,
 		"not-written-here":    !hasWrite(func(w history.Entry) bool { return w.Node == read.Node }),
 		"near-change":         hasWrite(func(w history.Entry) bool { return w.Start <= read.End && read.Start <= w.End+loadTime }),
-		"at-copy-expiry":      read.Write != nil && read.Start >= read.Write.Start+copyLifetime && a.Length() <= twoComparisons,
+		"at-copy-expiry":      read.Write != nil && isAtCopyExpiry(read.Start-read.Write.Start, a.Length()),
+		"still-stored":        read.Kind == history.Configurations && !slices.Contains(e.NotStored, history.NotStored{Node: read.Node, Key: a.Key}),
 		"without-checks":      read.Write != nil && read.Write.Value == history.Unchecked,
 		"over-v3":             bytes.Contains(answer, []byte("/v3/client/cs/config")),
 		"instance-listed":     bytes.Contains(answer, []byte("/instance/list")) && bytes.Contains(answer, []byte(a.Key)),

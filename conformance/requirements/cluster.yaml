@@ -75,6 +75,14 @@ requirements:
                   given: [at-copy-expiry, was-right]
                   wrong: [missing]
                   nodes: some
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: copy-expired
+                where:
+                  data: [ephemeral-instances]
+                  given: [at-copy-expiry]
+                  wrong: [missing, clusterCount, ipCount, healthyInstanceCount]
+                  nodes: some
         sources:
           - alibaba/nacos#10056
           - the source of 2.1.2 to 2.2.4, where DistroClientDataProcessor takes over a revision only with a batch of instances
@@ -838,7 +846,7 @@ requirements:
         workaround: Stop all betas on the old version, or go on to a release without the defect.
         sources: [measured on 2.5.1 and 2.5.2]
       - id: start-ends-in-deadlock
-        versions: [2.3.0..2.5.1]
+        versions: [2.3.0..2.5.2]
         only: [cluster, embedded-storage]
         fixUnknown: true
         simulatedIn: []
@@ -851,7 +859,7 @@ requirements:
             symptoms:
               - code: deadlock-in-start
         workaround: Let each node write a Raft snapshot before it restarts. Restart a node that hangs; that can take several attempts.
-        sources: [thread dumps of 2.5.1, "ConfigOpFailureAspect, which came with 2.3.0 (9561db324d)"]
+        sources: [thread dumps of 2.5.1, "ConfigOpFailureAspect, which came with 2.3.0 (9561db324d) and is the same in 2.5.2"]
       - id: notifications-end-with-node
         versions: [1.4..2.2]
         only: [cluster, mysql]
@@ -883,7 +891,7 @@ requirements:
                   lasts: to-the-end
         sources: ["the source of 1.4.8 and 2.0.4, AsyncNotifyService"]
       - id: configurations-hidden-after-start
-        versions: [2.3.0..2.5.1]
+        versions: [2.3.0..2.5.2]
         only: [cluster, embedded-storage]
         fixUnknown: true
         simulatedIn: []
@@ -897,7 +905,7 @@ requirements:
                   data: [configurations]
                   fault: [restart-of-majority]
                   written: [before]
-                  given: [some-node-right]
+                  given: [some-node-right, still-stored]
                   wrong: [missing]
                   nodes: some
                   lasts: to-the-end
@@ -906,7 +914,7 @@ requirements:
                   data: [configurations]
                   fault: [restart]
                   written: [before, during]
-                  given: [on-line-2.5, serves-missed-writes]
+                  given: [on-line-2.5, serves-missed-writes, still-stored]
                   wrong: [missing]
                   lasts: to-the-end
           - checks: [chaos.read-back]
@@ -931,7 +939,7 @@ requirements:
                   lasts: to-the-end
         sources:
           - measured on 2.5.1
-          - the source of 2.3.0 to 2.5.1, where DumpService clears the files of the cache, and ConfigCacheService writes only a changed content
+          - the source of 2.3.0 to 2.5.2, where DumpService clears the files of the cache, and ConfigCacheService writes only a changed content
           - the source of 2.5.1, where EmbeddedDumpService does that once there is a leader, and so while each starting node replays its log
       - id: not-found-during-change
         versions: [3.0.0..3.2.2]

@@ -270,6 +270,14 @@ requirements:
                   given: [began-in-recovery, instance-listed, was-right]
                   wrong: [missing]
                   nodes: all
+              - code: hidden-after-snapshot
+                where:
+                  data: [metadata]
+                  fault: [restart]
+                  written: [before]
+                  given: [updates-from-snapshot, began-in-recovery, instance-listed, was-right]
+                  wrong: [missing]
+                  nodes: all
           - checks: [chaos.read-back]
             symptoms:
               - code: hidden-after-snapshot
@@ -278,6 +286,16 @@ requirements:
                   writes: [update|update-partly|update-metadata]
                   fault: [start-from-snapshot, catch-up-by-snapshot]
                   written: [before, during]
+                  wrong: [weight, enabled, metadata]
+                  nodes: all
+                  lasts: to-the-end
+              - code: hidden-after-snapshot
+                where:
+                  data: [persistent-instances, ephemeral-instances]
+                  writes: [update|update-partly|update-metadata]
+                  fault: [restart]
+                  written: [before, during]
+                  given: [updates-from-snapshot]
                   wrong: [weight, enabled, metadata]
                   nodes: all
                   lasts: to-the-end

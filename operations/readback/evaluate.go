@@ -292,6 +292,7 @@ func (e *evaluation) findingsOfNode(p period, expected entry, answers []entry) (
 		finding := newFinding(Differs, p, expected, next)
 		finding.IsLasting = !slices.ContainsFunc(answers[i:], func(later entry) bool { return !isWrong(later) })
 		finding.From = sinceWhen(answers[:i+1], isWrong)
+		finding.Until = lastWhen(answers, isWrong)
 		if len(found) > 0 {
 			finding.From = sinceWhen(answers[:i+1], sameAs(r))
 		}
@@ -314,6 +315,16 @@ func sinceWhen(answers []entry, matches func(entry) bool) (since time.Duration) 
 		since = r.event.Sent
 	}
 	return since
+}
+
+// lastWhen returns the time of the last matching read.
+func lastWhen(answers []entry, matches func(entry) bool) time.Duration {
+	for _, r := range slices.Backward(answers) {
+		if matches(r) {
+			return r.event.Sent
+		}
+	}
+	return 0
 }
 
 // isDueSinceRestart is for data that may expire before the time for recovery has passed. A node that has shown such data since its

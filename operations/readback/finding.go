@@ -40,9 +40,10 @@ type Finding struct {
 	Wrong []string
 	// IsForGood is true if the wrong values have stayed although the run has changed their service at its end.
 	IsForGood bool
-	// From is the time of the first wrong answer. IsLasting is true if the node has not given the expected answer afterwards.
-	From      time.Duration
-	IsLasting bool
+	// From and Until are the times of the first and the last wrong answer. IsLasting is true if the node has not given the expected
+	// answer afterwards.
+	From, Until time.Duration
+	IsLasting   bool
 	// Write is the id of the route of the last write, or "". Writer has got that write at the time WrittenAt.
 	Write     string
 	Writer    int
@@ -68,9 +69,9 @@ type Finding struct {
 
 func newFinding(code string, p period, expected, found entry) Finding {
 	f := Finding{
-		Code: code, Item: p.item.Item, Read: p.key, Node: found.Node, From: found.event.Sent, IsRefused: found.Digest == refused,
-		Suspects: []int{found.Node}, MayExpire: p.mayExpire(), WrongNodes: 1, OpposedNodes: 1, Wrong: p.waysOfBeingWrong(expected, found),
-		digest: found.Digest, comparedWith: expected.Node, expectsRefusal: expected.Digest == refused,
+		Code: code, Item: p.item.Item, Read: p.key, Node: found.Node, From: found.event.Sent, Until: found.event.Sent,
+		IsRefused: found.Digest == refused, Suspects: []int{found.Node}, MayExpire: p.mayExpire(), WrongNodes: 1, OpposedNodes: 1,
+		Wrong: p.waysOfBeingWrong(expected, found), digest: found.Digest, comparedWith: expected.Node, expectsRefusal: expected.Digest == refused,
 	}
 	if !f.IsRefused && !f.expectsRefusal {
 		f.Differences = compare.Differences(found.Facts, expected.Facts)
