@@ -50,6 +50,8 @@ type client struct {
 	hasEnded   bool
 	// isAcknowledged is true if the last write has succeeded.
 	isAcknowledged bool
+	// firstWrite is when the first write was sent. After expiry, no node needs to keep the service of the item. It is zero for never.
+	firstWrite, expiry time.Time
 	// kept has the answers of the writer before the first fault.
 	kept map[string]string
 }
@@ -72,6 +74,7 @@ func (r *Run) newClient(it *item, names operations.Variables, random *rand.Rand)
 
 		if it.area.Name == operations.NamingArea && !s.Route.OfInstances {
 			recorded.OfServices = append(recorded.OfServices, key)
+			c.reads[key].isOfService = true
 			c.reads[key].expires = lifetimeAfter(it.steps()) > 0
 		}
 		if s.Route.FollowsOthers {

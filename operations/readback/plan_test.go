@@ -3,6 +3,7 @@ package readback
 import (
 	"slices"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 
@@ -11,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/operations"
 	"github.com/nacos-tck/nacos-tck/operations/testcase"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // eachPlan calls test with the plans of some seeds on each line.
@@ -128,6 +130,22 @@ func TestEachChangeComesWhenASnapshotTakesItUp(t *testing.T) {
 	})
 }
 
+func TestEachKindOfUpdateOutlastsAStartFromASnapshot(t *testing.T) {
+	eachPlan(t, testcase.Deployment{MayLeaveData: true}, func(g Gomega, p *planner, _ []*item) {
+		p.snapshot = &Snapshot{Phase: Before}
+
+		for range 5 {
+			var lastWrites []string
+			for _, it := range p.itemsOfWrites() {
+				if last := it.writes[len(it.writes)-1]; last.phase == Before && !it.needsHeartbeats() && !it.needsConnection() {
+					lastWrites = append(lastWrites, last.Route.Name)
+				}
+			}
+			g.Expect(lastWrites).To(ContainElements(updatesOfInstances))
+		}
+	})
+}
+
 func TestAClusterThatABetaHarmsGetsNoneInAnyState(t *testing.T) {
 	d := testcase.Deployment{MayLeaveData: true, Forbidden: map[string]string{string(harm.GrayRelease): "it harms"}}
 	eachPlan(t, d, func(g Gomega, p *planner, _ []*item) {
@@ -190,5 +208,29 @@ func TestOnlyAServiceThatMayBeEmptyExpires(t *testing.T) {
 		{append(slices.Clone(states["persistent"]), "deregister ephemeral=false"), true},
 	} {
 		NewWithT(t).Expect(lifetimeAfter(line.Parse(row.steps)) > 0).To(Equal(row.expires), "%q", row.steps)
+	}
+}
+
+func TestAServiceIsReadForAsLongAsItsAnswersCount(t *testing.T) {
+	const lifetime = time.Minute
+
+	start := time.Unix(0, 0)
+	write := entry{event: &reports.Event{}}
+	write.Lifetime = lifetime
+	p := period{item: &itemRecording{Item: Item{OfServices: []string{"read"}}, writes: []entry{write}, end: never}, key: "read", write: &write}
+
+	for restarted, nodes := range [][]int{nil, {0}, {0, 1}, {0, 1, 2}} {
+		r := Run{options: Options{MostRestarted: restarted}, nodes: make([]*node, 3)}
+		lastRead := r.latestExpiry(start, lifetime)
+
+		for started := 30 * time.Second; started < 10*time.Minute; started += 10 * time.Second {
+			restarts := []Restart{{Nodes: nodes, Down: 20 * time.Second, Started: started, Ready: started}}
+			e := evaluation{Conditions: Conditions{Restarts: restarts}, nodes: 3}
+
+			if end := start.Add(e.endAt(p, 0)); !lastRead.IsZero() && lastRead.Before(end) {
+				t.Errorf("a start of %d nodes at %s: expected reads until %s, found none after %s", restarted, started, end, lastRead)
+			}
+		}
+		NewWithT(t).Expect(lastRead.IsZero()).To(Equal(restarted == 3))
 	}
 }

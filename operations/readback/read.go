@@ -27,6 +27,8 @@ type read struct {
 	key                  string
 	client               *client
 	expires, isOfOneNode bool
+	// isOfService is true if the read shows a service, and not its instances.
+	isOfService bool
 	// last has the digest of the last answer of each node, and "" for a node that has not been read. The mutex of the client guards it.
 	last []string
 }
@@ -199,11 +201,16 @@ func (r *read) confirmLater(ctx context.Context, n *node) {
 	})
 }
 
-// isLive reports whether the item of the read exists.
+// isLive reports whether the item of the read exists, and further answers can count.
 func (r *read) isLive() bool {
 	r.client.mu.Lock()
 	defer r.client.mu.Unlock()
-	return r.client.isReadable
+
+	expiry := r.client.expiry
+	mayHaveExpired := r.isOfService && !expiry.IsZero() && time.Now().After(expiry)
+
+	// A last read without an answer would leave the whole run undecided.
+	return r.client.isReadable && (!mayHaveExpired || slices.Contains(r.last, unanswered))
 }
 
 func (r *read) wasReadAt(n *node) bool {
@@ -221,14 +228,15 @@ func (r *read) differs() bool {
 
 func isNoAnswer(digest string) bool { return digest == "" || digest == unanswered }
 
-// isUndecided reports whether only further reads can show if the nodes differ for too long.
+// isUndecided reports whether only further reads can show if the nodes differ for too long. The data of a connection can also
+// have a gap of some seconds, which must not count as a lasting loss.
 func (r *read) isUndecided() bool {
 	r.client.mu.Lock()
 	lacksAnswer := slices.Contains(r.last, unanswered)
 	hasExpected := r.client.isAcknowledged && !r.Route.FollowsOthers
 	r.client.mu.Unlock()
 
-	return lacksAnswer || (!hasExpected && r.differs())
+	return lacksAnswer || ((!hasExpected || r.client.item.needsConnection()) && r.differs())
 }
 
 // differsFromKept reports whether a node no longer gives the answer from before the faults, although the item has had no write since.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
@@ -61,14 +62,29 @@ func (c *client) refreshService(ctx context.Context) {
 			break
 		}
 	}
-	if !isAccepted || !poll.Sleep(ctx, c.parent.options.Replication) {
-		return
+	if isAccepted {
+		c.awaitRefresh(ctx)
 	}
+}
 
-	for _, rd := range c.reads {
-		for _, n := range c.parent.nodes {
-			rd.at(ctx, n)
+// awaitRefresh reads the item until each node has changed an answer and all nodes agree, or until the time for replication has passed.
+func (c *client) awaitRefresh(ctx context.Context) {
+	deadline := time.Now().Add(c.parent.options.Replication)
+	hasChanged := make([]bool, len(c.parent.nodes))
+
+	for isOver := false; !isOver && poll.Sleep(ctx, confirmTime); {
+		isLast := !time.Now().Before(deadline)
+
+		// A node may have got the instance between two reads of a round, so only the next round counts.
+		isSettled := !slices.Contains(hasChanged, false)
+		for _, rd := range c.reads {
+			for _, n := range c.parent.nodes {
+				digest, _, isNew := rd.at(ctx, n)
+				hasChanged[n.index] = hasChanged[n.index] || (isNew && digest != "")
+			}
+			isSettled = isSettled && !rd.differs()
 		}
+		isOver = isLast || isSettled
 	}
 }
 

@@ -38,6 +38,8 @@ type Options struct {
 	OnlyReads bool
 	// Replication is how long a write may take to reach all nodes.
 	Replication time.Duration
+	// MostRestarted is the largest number of nodes that one fault restarts.
+	MostRestarted int
 	// Seed chooses the routes, the situations, the pairs and the nodes.
 	Seed uint64
 	// Snapshot, if not nil, is the first Raft snapshot of the scenario.

@@ -23,6 +23,18 @@ const (
 	expiryPeriod = 4 * time.Second
 )
 
+// latestExpiry returns the time after which no read of a service that may be empty counts, or zero for never. It is no earlier than
+// evaluation.endAt. The nodes drop such a service at different times, so further reads would only wait for them to agree.
+func (r *Run) latestExpiry(firstWrite time.Time, lifetime time.Duration) time.Time {
+	switch restarted := r.options.MostRestarted; {
+	case lifetime == 0 || restarted == len(r.nodes):
+		return time.Time{}
+	case restarted > 0:
+		return firstWrite.Add(2 * lifetime)
+	}
+	return firstWrite.Add(lifetime)
+}
+
 func (r *Run) allReads() (all []*read) {
 	for _, c := range r.clients {
 		for _, key := range slices.Sorted(maps.Keys(c.reads)) {

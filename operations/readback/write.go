@@ -69,6 +69,8 @@ func (c *client) write(ctx context.Context, n *node, w write, before map[string]
 	c.writer = n
 	c.isAcknowledged = outcome == compare.Accepted
 	c.kept = nil
+	c.firstWrite = cmp.Or(c.firstWrite, answer.sent)
+	c.expiry = c.parent.latestExpiry(c.firstWrite, lifetime)
 	c.mu.Unlock()
 
 	if w.IsEphemeral() {
