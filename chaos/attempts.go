@@ -21,6 +21,8 @@ const MostStarts = 3
 
 // record runs a scenario, and replaces a cluster that fails before the first fault.
 func (o Options) record(ctx context.Context, s scenario.Scenario, rec *engine.Recorder) error {
+	o.clusters.waiting.Add(-1)
+
 	for start := 1; ; start++ {
 		name := s.Name
 		if start > 1 {
@@ -61,7 +63,7 @@ func (r *runner) runOnCluster(ctx context.Context, name string) error {
 	}
 
 	isSound := false
-	defer func() { r.clusters.giveBack(l, isSound) }()
+	defer func() { r.clusters.giveBack(l, isSound && !r.isLastOnCluster) }()
 	if l.isUsed && l.remove != nil {
 		shortenRaftLog(ctx, l.Cluster)
 	}

@@ -68,6 +68,8 @@ type Options struct {
 	Earlier *reports.Run
 	// Base, if not nil, is the old build. It clears the failures that it shows too.
 	Base *Base
+	// WaysOfBase, if not nil, is the result of FindWaysOfBase. Both builds then get those requests.
+	WaysOfBase *api.Ways
 	// Again, if not nil, repeats the findings of a run with a control: Base, Earlier, an expectations file, or the catalogue.
 	Again *Again
 	// SDK is a real client library, or nil. It needs real time.
@@ -159,6 +161,7 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 		return nil, err
 	}
 	o.announce(plan.Record())
+	o.clusters.waiting.Store(int64(len(plan.Record().Timelines)))
 	excuses, statements := o.excuses(plan.Record())
 	*o.gate = gate{checks: plan.Record().Checks, expectations: slices.Concat(o.Expectations, excuses, o.newReadBack(plan.Record()))}
 	o.Header.Statements = slices.Concat(o.Header.Statements, statements, o.harmStatements())
@@ -172,7 +175,8 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 		cleaner := fixtures.NewCleaner(ctx, cmp.Or(o.Wait, fixtures.StartTime), o.Cluster.Nodes()...)
 		cleanUp = func() *reports.Cleanup { return joinCleanups(cleaner.Finish(), *o.cleanups) }
 	}
-	if found, areNeeded := o.findWays(ctx, plan.Record()); areNeeded {
+	found, refused, areNeeded := o.findWays(ctx, plan.Record())
+	if areNeeded {
 		o.ways = found
 		o.Header.Ways = ways.Record(found)
 		if plan, err = Plan(o); err != nil { // its scenarios have a copy of the options
@@ -181,7 +185,8 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 	}
 	log, err := engine.Run(ctx, engine.Session[cluster.Cluster]{
 		Plan: plan, Environment: environment{}, Header: o.Header, Expectations: o.gate.expectations,
-		Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp, Doubt: doubt, Confirm: given.confirm(ctx, o.clusters, o.defects),
+		Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp, Doubt: doubt,
+		Confirm: failingFor(refused, given.confirm(ctx, o.clusters, o.defects)),
 	})
 	if err != nil {
 		return nil, err

@@ -1,7 +1,6 @@
 package chaos
 
 import (
-	"context"
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
@@ -10,45 +9,16 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
-	"github.com/nacos-tck/nacos-tck/fixtures/harm"
-	"github.com/nacos-tck/nacos-tck/fixtures/ways"
 	"github.com/nacos-tck/nacos-tck/reports"
-	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // replacesNodes reports whether a scenario has an upgrade. Such a scenario can run on a production cluster, and an instance that
 // comes and goes can keep Nacos in the mode of 1.x. So it gets no trial writes, and needs its whole workload.
 func replacesNodes(s scenario.Scenario) bool { return scenario.Has(s.Steps, cluster.Upgrade) }
 
-// findWays returns the ways for the scenarios without an upgrade, false if the run has none of those.
-func (o Options) findWays(ctx context.Context, plan reports.Plan) (_ api.Ways, areNeeded bool) {
-	hasUpgrade := false
-	for _, s := range o.Scenarios {
-		if slices.ContainsFunc(plan.Timelines, func(t reports.PlannedTimeline) bool { return t.Area == s.Name }) {
-			hasUpgrade = hasUpgrade || replacesNodes(s)
-			areNeeded = areNeeded || !replacesNodes(s)
-		}
-	}
-
-	// With StartNew, the run can be in virtual time, from where it cannot reach Cluster.
-	usual := api.Ways{Form: api.ClientForm}
-	if !areNeeded || hasUpgrade || o.StartNew != nil || o.Cluster == nil {
-		return usual, areNeeded
-	}
-
-	nodes := o.Cluster.Nodes()
-	if harm.Examine(ctx, fixtures.HTTPOptionsOf(nodes)).RiskOf(harm.PersistentNaming, harm.EphemeralNaming) != nil {
-		return usual, true
-	}
-
-	server := fixtures.NewRemote(nodes[0], o.Unsupported...)
-	first := *nodes[0]
-	first.API = fixtures.HTTPAPI(server)
-
-	has := func(feature string) bool {
-		return feature != fixtures.HTTPv2 && server.Feature(feature) == fixtures.Answered
-	}
-	return ways.Find(ctx, &first, ways.Options{Instances: true, Administration: true, IsDisposable: first.Undo == nil, Has: has}), true
+// restartsNodes reports whether the faults of a scenario without an upgrade end some nodes.
+func restartsNodes(s scenario.Scenario) bool {
+	return slices.ContainsFunc(scenario.Kinds(s.Steps), cluster.Kind.EndsNodes) && !replacesNodes(s)
 }
 
 // partsOfBaseline returns the parts of the workload that the server of the baseline could do in a scenario.

@@ -69,7 +69,7 @@ func (r *runner) finish() (isSound bool) {
 		default:
 			v.Known = append(v.Known, name)
 			// The storage has the item, and no later scenario reads it.
-			isOnlyInCache := c.Code == invariant.NotNotified || c.Code == invariant.HiddenAfterSnapshot
+			isOnlyInCache := slices.Contains([]string{invariant.NotNotified, invariant.HiddenAfterSnapshot, invariant.HiddenAfterStart}, c.Code)
 			hasLostData = hasLostData || (isLoss(c) && !isOnlyInCache)
 		}
 	}

@@ -48,7 +48,18 @@ func (r *runner) readBack() *workload.ReadBack {
 	return &workload.ReadBack{
 		MayDamage: isStarted || getsFaults, MovesNodes: scenario.Has(r.scenario.Steps, cluster.NewAddress),
 		Replication: limits.Replication, Recovery: limits.Recovery, Snapshot: firstSnapshot(r.scenario.Steps), Copies: r.scenario.Copies,
+		MostRestarted: r.mostRestarted(),
 	}
+}
+
+func (r *runner) mostRestarted() (most int) {
+	faults, _, _ := scenario.Plan(r.scenario.Steps, r.size()) // a planned scenario has no error
+	for _, f := range faults {
+		if f.Kind.EndsNodes() || f.Kind == cluster.Remove { // a removed node restarts afterwards
+			most = max(most, len(f.Nodes))
+		}
+	}
+	return most
 }
 
 // awaitLoadOfNewCluster waits until no node of a new cluster can load the ephemeral instances of the others any more. That load undoes

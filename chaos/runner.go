@@ -50,6 +50,8 @@ type runner struct {
 	canReplace bool
 	// mayBeNew is true for the first scenario on a cluster. A pipeline often starts the servers of --target just before the run.
 	mayBeNew bool
+	// isLastOnCluster is true if the scenario has left its data, because no other scenario needs the cluster.
+	isLastOnCluster bool
 	// began is when the scenario got its cluster.
 	began time.Time
 	// notPrepared is why the cluster has failed before the first fault, or nil.
@@ -108,10 +110,14 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 	options := workload.Options{
 		Nodes: r.Cluster.Nodes(), Mover: mover, Unsupported: r.Unsupported, Extras: extras, SDK: r.SDK, Period: r.Period,
 		Leaves1x: leaves1x && !r.PersistentWrites, PersistentWrites: r.PersistentWrites, ReadOnly: r.ReadOnly,
-		Sets: r.Upgrade == nil, Probes: !isUpgrade(r.scenario), LeavesData: r.clusters.removesAll() && !isUpgrade(r.scenario),
+		Sets: r.Upgrade == nil, Probes: !isUpgrade(r.scenario),
 		ReasonAgainstConfigs: r.reasonAgainstConfigs(),
 		ShortSetUp:           r.canReplace && len(r.crashes) > 0,
 		Seed:                 r.Seed ^ uint64(crc32.ChecksumIEEE([]byte(r.scenario.Name+r.scenario.Description))),
+	}
+	if r.clusters.canReplace() && !isUpgrade(r.scenario) {
+		options.EndsCluster = r.endsCluster
+		options.LeavesExpiring = true
 	}
 	if !replacesNodes(r.scenario) {
 		options.Ways = r.ways
@@ -143,7 +149,16 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 	}
 
 	r.workload.ReadSets(ctx, invariant.LimitsOf(r.line()).Replication)
+	if restartsNodes(r.scenario) {
+		r.workload.FindLostConfigs(ctx)
+	}
 	return nil
+}
+
+// endsCluster decides whether the cluster ends with this scenario. The run has started that cluster.
+func (r *runner) endsCluster() bool {
+	r.isLastOnCluster = !r.clusters.needsUsedClusters()
+	return r.isLastOnCluster
 }
 
 // AwaitRecovery lets the clients run until the cluster must have recovered, and a little longer.

@@ -17,16 +17,13 @@ import (
 
 // prepareSnapshots returns a function to call at the end, while the clients still run.
 //
-// A node that starts can load a snapshot that its scenario has not asked for: an earlier scenario on the same cluster may have written
-// it, or the timer of the server. So each such scenario tells an outdated list from a lost update.
+// A node that starts can load a snapshot that its scenario has not asked for: each Raft group writes one by itself, first 15 to 30 minutes
+// after its start. So each scenario with a start records the loads, and tells an outdated list from a lost update.
 func (r *runner) prepareSnapshots(ctx context.Context) (finish func()) {
 	steps := r.scenario.Steps
-	if !scenario.Has(steps, cluster.RaftSnapshot) && !slices.Contains(r.scenario.Workload, workload.RaftSnapshot) {
-		return func() {
-			if slices.ContainsFunc(scenario.Kinds(steps), cluster.Kind.EndsNodes) && !replacesNodes(r.scenario) {
-				r.workload.RefreshHiddenUpdate(ctx)
-			}
-		}
+	hasSnapshots := scenario.Has(steps, cluster.RaftSnapshot) || slices.Contains(r.scenario.Workload, workload.RaftSnapshot)
+	if !hasSnapshots && !restartsNodes(r.scenario) {
+		return func() {}
 	}
 
 	hasSnapshotInside := func(s scenario.Step) bool { return scenario.Has(s.During, cluster.RaftSnapshot) }

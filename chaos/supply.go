@@ -5,6 +5,7 @@ import (
 	"os"
 	"runtime"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
@@ -112,6 +113,8 @@ type pool struct {
 	supply Supply
 	// starting has an element for each costly cluster that is starting nodes. It is nil for cheap clusters.
 	starting chan struct{}
+	// waiting counts the scenarios that have not begun.
+	waiting atomic.Int64
 
 	mu   sync.Mutex
 	idle []lease
@@ -160,8 +163,8 @@ func (p *pool) takeTurn(ctx context.Context) (end func()) {
 
 func (p *pool) canReplace() bool { return p.supply.Start != nil }
 
-// removesAll reports whether each cluster ends with its scenario.
-func (p *pool) removesAll() bool { return p.canReplace() && !p.supply.Reuses }
+// needsUsedClusters reports whether a further scenario may run on a cluster that is given back.
+func (p *pool) needsUsedClusters() bool { return p.supply.Reuses && p.waiting.Load() > 0 }
 
 // take returns an idle cluster, or else a new cluster.
 func (p *pool) take(ctx context.Context, name string) (l lease, err error) {

@@ -2,7 +2,9 @@ package workload
 
 import (
 	"cmp"
+	"slices"
 
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 )
 
@@ -26,6 +28,15 @@ func (w *Workload) removeAtEnd(what string, request variants, life lifetime) *un
 	w.changes = append(w.changes, entry)
 	w.journalErr = cmp.Or(w.journalErr, err)
 	return entry
+}
+
+func (w *Workload) removeData() {
+	if w.ReadOnly || (w.EndsCluster != nil && w.EndsCluster()) {
+		return
+	}
+
+	changes := slices.DeleteFunc(slices.Clone(w.changes), func(e *undo.Entry) bool { return w.LeavesExpiring && e.Expires })
+	fixtures.Revert(changes, w.Nodes...)
 }
 
 // journalError returns why a killed run would leave its data on the server, or nil.

@@ -26,6 +26,8 @@ type item struct {
 	required bool
 	// parts are the parts of the workload that the item needs. The first part is missing if the server does not store the item.
 	parts []string
+	// config is nil unless the item is an ordinary configuration.
+	config *config
 }
 
 // needing returns the item with its parts.
@@ -87,7 +89,7 @@ func (w *Workload) persistentItem(name string, s api.Service) item {
 func configItem(s history.Subject, c config, content string) item {
 	return item{
 		Subject: s, key: c.id, value: contentValue(content), trimmed: contentValue(strings.TrimSpace(content)),
-		write: []variants{c.publish(content, nil)}, remove: []variants{c.remove()}, read: c.reader(),
+		write: []variants{c.publish(content, nil)}, remove: []variants{c.remove()}, read: c.reader(), config: &c,
 	}
 }
 

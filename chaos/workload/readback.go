@@ -17,6 +17,8 @@ type ReadBack struct {
 	MayDamage bool
 	// MovesNodes is true if a fault gives a node another address.
 	MovesNodes bool
+	// MostRestarted is the largest number of nodes that one fault restarts.
+	MostRestarted int
 	// Replication and Recovery are the limits of the invariants.
 	Replication, Recovery time.Duration
 	// Snapshot is nil unless the scenario begins with a Raft snapshot, or its first fault has a snapshot inside.
@@ -54,6 +56,7 @@ func (w *Workload) startReadBack(ctx context.Context) {
 
 	o := readback.Options{MayDamage: w.ReadBack.MayDamage, Replication: w.ReadBack.Replication, Seed: w.Seed, Snapshot: w.ReadBack.Snapshot}
 	o.Copies = w.ReadBack.Copies
+	o.MostRestarted = w.ReadBack.MostRestarted
 	for _, n := range w.nodes {
 		o.Nodes = append(o.Nodes, n.Target)
 	}

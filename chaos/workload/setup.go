@@ -73,6 +73,9 @@ func (w *Workload) writeItemOfSetUp(ctx context.Context, it item) error {
 	if err == nil && it.Subject == persistent {
 		w.confirmPersistent(ctx, w.service("persistent"))
 	}
+	if err == nil && it.config != nil {
+		w.configsOfSetUp = append(w.configsOfSetUp, *it.config)
+	}
 
 	switch {
 	case err == nil && it.Kind != history.CompareAndSet && !w.lacks(it.parts...):

@@ -60,8 +60,10 @@ type Options struct {
 	Probes bool
 	// ReadBack, unless nil, adds the described writes and reads.
 	ReadBack *ReadBack
-	// LeavesData is for nodes that end with the workload, so that removing the data would only cost time.
-	LeavesData bool
+	// EndsCluster, if not nil, reports at the end whether the nodes end with the workload. Removing the data would then only cost time.
+	EndsCluster func() bool
+	// LeavesExpiring is for nodes that end with the run. A service cannot be deleted while the nodes list its dead instances.
+	LeavesExpiring bool
 	// ShortSetUp waits less for the first writes. It is for a cluster that has crashed in its start, and can be replaced.
 	ShortSetUp bool
 	// Period is the time between two reads of ephemeral instances. Other data is read less often.
@@ -87,6 +89,8 @@ type Workload struct {
 
 	// readAtEnd are the services of startRegistrations.
 	readAtEnd []item
+
+	configsOfSetUp []config
 
 	sets []*set
 	// adding are the writers of the sets.
@@ -205,9 +209,7 @@ func (w *Workload) Close() {
 	for c := range w.connections {
 		c.Close()
 	}
-	if !w.ReadOnly && !w.LeavesData {
-		fixtures.Revert(w.changes, w.Nodes...)
-	}
+	w.removeData()
 	for _, n := range w.nodes {
 		n.http.Close()
 	}

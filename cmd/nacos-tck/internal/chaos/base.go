@@ -80,6 +80,31 @@ func (f *Flags) checkBase(ctx context.Context) error {
 	return nil
 }
 
+// withWaysOfBase starts the old build before the new build, to find out which requests it takes. An old build that does not start
+// clears no failure, but does not keep the new build from being tested.
+func (f *Flags) withWaysOfBase(c *cobra.Command, o chaos.Options) chaos.Options {
+	if f.builds == nil {
+		return o
+	}
+
+	old := *f
+	old.Target = f.builds.old
+	if f.Out != "" {
+		old.Out = filepath.Join(f.Out, "base", "requests")
+	}
+
+	cli.Notifier(c)("finding out which requests the old build takes")
+	err := old.withCluster(c, o, func(onOld chaos.Options) error {
+		o.WaysOfBase = chaos.FindWaysOfBase(c.Context(), onOld)
+		return nil
+	})
+	if o.WaysOfBase == nil {
+		text := "The old build has not started, so it is not known whether the new build takes its requests: " + f.builds.given.Hide(err.Error())
+		o.Header.Statements = append(o.Header.Statements, reports.Statement{Topic: "requests-of-base", Kind: reports.StatementWarning, Text: text})
+	}
+	return o
+}
+
 // outOfBase returns the directory for a run of the old build, or "" without --out.
 func (f *Flags) outOfBase(number int) string {
 	if f.Out == "" {

@@ -113,6 +113,7 @@ func (f *Flags) runScenarios(c *cobra.Command, names []string) error {
 	if err := f.checkBase(c.Context()); err != nil {
 		return err
 	}
+	o = f.withWaysOfBase(c, o)
 	o.Base = f.baseOf(c)
 	o.Again = f.againOf(c, o)
 
