@@ -104,6 +104,11 @@ states:
     - update-cluster
     - pause
     - register ephemeral=false healthy=false weight=2
+  unannotated:
+    - create-service serviceType=false protectThreshold=0
+    - update-cluster
+    - register ephemeral=false healthy=false metadata={"kept":"1"}
+    - pause
   annotated:
     - create-service serviceType=false protectThreshold=0
     - update-cluster
@@ -248,6 +253,8 @@ operations:
     given: instances
     reads: *instanceReads
   - name: update-metadata
+    kept: # an instance with heartbeats ends with the first fault
+      of a persistent instance: {given: unannotated, with: consistencyType=persist instances=<absent>}
     access: write
     routes:
       v1: PUT /v1/ns/instance/metadata/batch
