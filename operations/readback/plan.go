@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/operations"
 	"github.com/nacos-tck/nacos-tck/operations/testcase"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -88,25 +87,6 @@ func (p *planner) itemsOfWrites() (all []*item) {
 
 	for _, phase := range phases {
 		all = append(all, p.pairs(phase)...)
-	}
-	return append(all, p.lastingUpdates()...)
-}
-
-// lastingUpdates gives a persistent instance each kind of update, for a scenario whose nodes start from a snapshot. The described cases
-// of these operations have instances with heartbeats, which end with the first fault. So only a random pair would test that snapshot.
-func (p *planner) lastingUpdates() (all []*item) {
-	registrations := lists.Filter(p.writes, func(c *testcase.Case) bool { return c.Route.Name == "register" && c.Step().IsPersistent() })
-	if p.snapshot == nil || p.snapshot.Phase != Before || len(registrations) == 0 {
-		return nil
-	}
-
-	for _, name := range updatesOfInstances {
-		it := p.firstFitting(registrations, Before)
-		isUpdate := func(c *testcase.Case) bool { return c.Route.Name == name && it.isFollowedBy(c) }
-
-		if isAdded := p.addNextWrite(it, Before, isUpdate); isAdded {
-			all = append(all, it)
-		}
 	}
 	return all
 }

@@ -130,19 +130,12 @@ func TestEachChangeComesWhenASnapshotTakesItUp(t *testing.T) {
 	})
 }
 
-func TestEachKindOfUpdateOutlastsAStartFromASnapshot(t *testing.T) {
-	eachPlan(t, testcase.Deployment{MayLeaveData: true}, func(g Gomega, p *planner, _ []*item) {
-		p.snapshot = &Snapshot{Phase: Before}
-
-		for range 5 {
-			var lastWrites []string
-			for _, it := range p.itemsOfWrites() {
-				if last := it.writes[len(it.writes)-1]; last.phase == Before && !it.needsHeartbeats() && !it.needsConnection() {
-					lastWrites = append(lastWrites, last.Route.Name)
-				}
-			}
-			g.Expect(lastWrites).To(ContainElements(updatesOfInstances))
-		}
+func TestAnUpdateOfMetadataOutlastsTheFaultsWithAnySeed(t *testing.T) {
+	eachPlan(t, testcase.Deployment{}, func(g Gomega, _ *planner, items []*item) {
+		g.Expect(items).To(ContainElement(Satisfy(func(it *item) bool {
+			isUpdate := len(it.writes) == 1 && it.writes[0].Route.Name == "update-metadata" && it.writes[0].mustShow
+			return isUpdate && it.writes[0].phase == Before && !it.needsHeartbeats()
+		})))
 	})
 }
 
