@@ -70,6 +70,9 @@ func (o Options) findWays(ctx context.Context, plan reports.Plan) (_ api.Ways, r
 	if o.WaysOfBase != nil {
 		found.Form = o.WaysOfBase.Form
 	}
+	if o.Cluster != nil && o.Cluster.Nodes()[0].Undo != nil { // until a trial shows that they are safe on a cluster that stays
+		found.Form = found.Form.WithoutMoves(found.Form.RoutesWithMoves())
+	}
 	if !areNeeded || hasUpgrade {
 		return found, nil, areNeeded
 	}
@@ -80,7 +83,8 @@ func (o Options) findWays(ctx context.Context, plan reports.Plan) (_ api.Ways, r
 	}
 
 	if o.WaysOfBase != nil {
-		t.options.Form = &o.WaysOfBase.Form
+		form := o.WaysOfBase.Form
+		t.options.Form = new(form.WithoutMoves(ways.UnprovenMoves(ctx, t.node, t.options, form)))
 	}
 	found = ways.Find(ctx, t.node, t.options)
 
@@ -93,7 +97,7 @@ func (o Options) findWays(ctx context.Context, plan reports.Plan) (_ api.Ways, r
 
 // newlyRefused returns only the refusals that it has seen twice, because a new cluster can refuse a request for a moment.
 func (t *trial) newlyRefused(ctx context.Context, old, found api.Ways) (all []reports.Difference) {
-	t.node.Ways = old
+	t.node.Ways = api.Ways{Form: found.Form, Tried: old.Tried}
 	search := func(routes []string) []api.Difference {
 		differences, _ := ways.Search(ctx, t.node, t.options, routes)
 		return lists.Filter(differences, func(d api.Difference) bool { return !isOfOldBuild(d, old) })
