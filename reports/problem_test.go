@@ -81,11 +81,29 @@ func TestToleratedStepKeepsAnExpectation(t *testing.T) {
 func TestFewRequirementsWithOneSymptomKeepTheirHeadlines(t *testing.T) {
 	g := NewWithT(t)
 	log := &reports.Log{End: &reports.End{}}
-	accepted := &reports.Deviation{Kind: reports.Accepted, Text: "Invalid requests are accepted"}
+	stays := &reports.Deviation{Kind: reports.WrongContent, Text: "Instances stay listed"}
 	for i, findings := range []int{1, 2, 1} {
-		add(log, "area", reports.Must, reports.Result{Check: fmt.Sprintf("area.r%d.v1", i), Verdict: reports.Fail, Deviation: accepted})
+		add(log, "area", reports.Must, reports.Result{Check: fmt.Sprintf("area.r%d.v1", i), Verdict: reports.Fail, Deviation: stays})
 		log.Plan.Checks[i].Violation = fmt.Sprint("Violation ", i)
 		g.Expect(decision.Assemble(log).Findings).To(HaveLen(findings))
 	}
 	g.Expect(decision.Assemble(log).Findings[0].Items).To(Equal([]string{"Violation 0", "Violation 1", "Violation 2"}))
+}
+
+func TestFailuresWithOtherCausesAreOtherFindings(t *testing.T) {
+	after := func(write string) reports.Deviation {
+		return reports.Deviation{Kind: reports.WrongContent, Text: "Instances stay listed", AfterWrite: write}
+	}
+	deviations := []reports.Deviation{after("POST /instance"), after("DELETE /instance"), {Kind: reports.Accepted, Text: "Requests are accepted"}}
+
+	log := &reports.Log{End: &reports.End{}}
+	for i := range 3 * len(deviations) {
+		add(log, "area", reports.Must, reports.Result{Check: fmt.Sprintf("area.r%d.v1", i), Verdict: reports.Fail, Deviation: &deviations[i/3]})
+		log.Plan.Checks[i].Violation = fmt.Sprint("Violation ", i)
+	}
+
+	NewWithT(t).Expect(decision.Assemble(log).Findings).To(HaveExactElements(
+		HaveField("Title", "Instances stay listed, after POST /instance"), HaveField("Title", "Instances stay listed, after DELETE /instance"),
+		HaveField("Title", "Violation 6"), HaveField("Title", "Violation 7"), HaveField("Title", "Violation 8"),
+	))
 }

@@ -79,7 +79,7 @@ func TestAFormKeepsItsJSON(t *testing.T) {
 func TestEachAdjustmentChangesARequestOnce(t *testing.T) {
 	requests := []api.Request{
 		api.V1.Register(api.Instance{Service: api.Service{Name: "a"}}), api.V1.Register(api.Instance{Service: api.Service{Group: "g", Name: "a"}}),
-		api.V1.PublishConfig(api.Config{DataID: "a"}, "b"),
+		api.V1.PublishConfig(api.Config{DataID: "a"}, "b"), api.V3.PublishConfig(api.Config{Namespace: "n", DataID: "a"}, "b"),
 	}
 
 	for _, a := range slices.Concat(api.Copies, api.Moves, api.Additions, api.Removals) {

@@ -7,6 +7,7 @@ package nulls
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -104,8 +105,8 @@ func (k Kind) properties() (all []string) {
 }
 
 func nullsIn(object map[string]any, prefix string) (names []string) {
-	for name, value := range object {
-		switch value := value.(type) {
+	for _, name := range slices.Sorted(maps.Keys(object)) {
+		switch value := object[name].(type) {
 		case nil:
 			names = append(names, prefix+name)
 		case map[string]any:
