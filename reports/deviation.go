@@ -27,6 +27,8 @@ type Deviation struct {
 	Versions []string `json:"versions,omitempty"`
 	// Property is the path of the property whose form breaks these versions, such as serviceInfo.hosts.port.
 	Property string `json:"property,omitempty"`
+	// IsVague is true if the text fits many causes, so that it joins no checks.
+	IsVague bool `json:"isVague,omitempty"`
 	// Blocks is true if the step only prepares or observes what the check is about.
 	Blocks bool `json:"blocks,omitempty"`
 	// AfterWrite is the route of the last write to the examined data, as in AnswerChange.Request. Only a symptom has it.

@@ -47,6 +47,11 @@ func (c CheckResult) sharedCause() cause {
 	if c.hasWrongData() {
 		shared.afterWrite = c.Deviation.AfterWrite
 	}
+
+	// A server's error can quote the value that it has refused, and each check sends another value.
+	if beforeValue, _, quotesValue := strings.Cut(shared.text, `"`); quotesValue && shared.kind == Refused {
+		shared.text = c.Deviation.Route + " " + beforeValue
+	}
 	return shared
 }
 
@@ -63,7 +68,7 @@ func (c CheckResult) leastSharing() int {
 		return 1
 	case c.isOfClient(): // one requirement has all clients, so its headline says little
 		return 1
-	case k == Accepted, k == WrongTime: // each requirement is about another validation or another timer
+	case k == Accepted, k == WrongTime, c.Deviation.IsVague: // each requirement is about another validation, timer or filter
 		return math.MaxInt
 	case k == WrongError: // says little about any of the requirements
 		return 2

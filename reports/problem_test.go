@@ -90,6 +90,16 @@ func TestFewRequirementsWithOneSymptomKeepTheirHeadlines(t *testing.T) {
 	g.Expect(decision.Assemble(log).Findings[0].Items).To(Equal([]string{"Violation 0", "Violation 1", "Violation 2"}))
 }
 
+func TestRefusalsThatQuoteOtherValuesAreOneFinding(t *testing.T) {
+	log := &reports.Log{End: &reports.End{}}
+	for i, route := range []string{"PUT /cluster", "PUT /cluster", "PUT /service"} {
+		refusal := &reports.Deviation{Kind: reports.Refused, Route: route, Text: fmt.Sprintf(`are refused with cannot parse "value %d"`, i)}
+		add(log, "area", reports.Must, reports.Result{Check: fmt.Sprintf("area.r%d.v1", i), Verdict: reports.Fail, Deviation: refusal})
+	}
+
+	NewWithT(t).Expect(decision.Assemble(log).Findings).To(HaveExactElements(HaveField("Checks", HaveLen(2)), HaveField("Checks", HaveLen(1))))
+}
+
 func TestFailuresWithOtherCausesAreOtherFindings(t *testing.T) {
 	after := func(write string) reports.Deviation {
 		return reports.Deviation{Kind: reports.WrongContent, Text: "Instances stay listed", AfterWrite: write}

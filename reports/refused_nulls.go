@@ -62,7 +62,8 @@ func markRefusedNulls(checks []CheckResult, events []Event) {
 func formOfNulls(all []RefusedNulls) *RefusedForm {
 	form := &RefusedForm{Refused: all[0].Refused, Accepted: all[0].Accepted}
 
-	var types, everywhere []string
+	var types []string
+	counts := map[string]int{}
 	for _, same := range lists.GroupBy(all, func(n RefusedNulls) string { return n.Type }) {
 		var properties []string
 		for _, n := range same {
@@ -72,12 +73,19 @@ func formOfNulls(all []RefusedNulls) *RefusedForm {
 		properties = slices.Compact(properties)
 
 		types = append(types, same[0].Type)
-		everywhere = append(everywhere, properties...)
+		for _, property := range properties {
+			counts[property]++
+		}
 		form.Routes = append(form.Routes, same[0].Type+" with null in "+strings.Join(properties, " or "))
 	}
 
-	form.Title = fmt.Sprintf("`null` in %s of %s is not understood; the same request works without it",
-		strings.Join(firstOf(lists.Unique(everywhere), "properties"), " or "), strings.Join(firstOf(types, "types of requests"), " or "))
+	requests := types[0]
+	if len(types) > 1 {
+		requests = fmt.Sprintf("%d types of requests over gRPC", len(types))
+	}
+
+	named := strings.Join(firstOf(byFrequency(counts), "properties"), " or ")
+	form.Title = fmt.Sprintf("`null` in %s of %s is not understood; the same request works without it", named, requests)
 	return form
 }
 

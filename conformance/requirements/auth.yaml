@@ -1,6 +1,6 @@
 area: auth
 about: >-
-  Logins, accounts, and who may do what. The checks need `--user`; see [the guide](../../configuration-and-authentication.md#authentication).
+  Logins, accounts, and who may do what. The checks need `--user`; see [the guide](../../testing-a-server.md#authentication).
   The checks for config read, listen to, publish and remove a configuration. Those for naming list instances and services, subscribe,
   register, renew and deregister. Those for management read history, details and a service, search, export, and update an instance.
   A refusal has the status, or over gRPC the error code, 403 or 401.

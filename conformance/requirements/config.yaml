@@ -2,7 +2,7 @@ area: config
 about: >-
   Publishing and reading configurations, and listening to their changes. A configuration is written to the storage first, and
   served from a cache a moment later, so every check waits for a write to show. The history of configurations cannot be deleted:
-  see [what these checks leave](../../configuration-and-authentication.md#what-stays-on-the-server).
+  see [what these checks leave](../../safety.md#what-nacos-cannot-delete).
 variants: [http, grpc]
 windows:
   soon: {"1.4": "(0s, 5s]"}

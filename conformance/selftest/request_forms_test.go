@@ -369,6 +369,6 @@ func TestAllChecksThatMeetARefusedNullAreOneFinding(t *testing.T) {
 
 	run := runChanged(t, ignoring, selected...)
 	g.Expect(notPassed(run)).To(ConsistOf(selected[:5]))
-	g.Expect(titlesOf(run)).To(ConsistOf(HavePrefix("`null` in casMd5 or instance.instanceId or instance.metadata of ConfigPublishRequest or")))
+	g.Expect(titlesOf(run)).To(ConsistOf(HavePrefix("`null` in casMd5 or instance.instanceId or instance.metadata of 2 types of requests")))
 	g.Expect(run.Findings[0].Items).To(ContainElements(ContainSubstring(`"casMd5":null`), "Clients that send the refused form: Go and Rust"))
 }

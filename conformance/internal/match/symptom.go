@@ -17,6 +17,11 @@ import (
 // symptom describes a failure without a known cause in words that other checks can share.
 func (d diagnosis) symptom() (reports.Deviation, bool) {
 	kind, text := d.describe()
+	isVague := kind == reports.WrongContent && text == ""
+	if isVague {
+		text = d.describeVaguely()
+	}
+
 	// What somebody can do without the right to it is too important to be summed up.
 	isAboutAccess := strings.HasPrefix(d.History.Requirement(), "auth.") && kind != reports.WrongError
 	if text == "" || isAboutAccess {
@@ -24,6 +29,7 @@ func (d diagnosis) symptom() (reports.Deviation, bool) {
 	}
 	found := deviation(kind, d.examined, "", text)
 	found.Blocks = kind == reports.MissingEntry && d.isPrecondition()
+	found.IsVague = isVague
 	found.AfterWrite = d.lastWrite()
 	found.Found = d.failingValue()
 	return found, true
@@ -127,6 +133,7 @@ func commonValue(x Answer, name string) any {
 	return hosts[0].Raw[name]
 }
 
+// describe returns WrongContent without a text if it cannot say what is wrong with the content.
 func (d diagnosis) describe() (reports.DeviationKind, string) {
 	x := d.examined
 	v := d.verdict
@@ -145,11 +152,11 @@ func (d diagnosis) describe() (reports.DeviationKind, string) {
 	case v.state == api.Absent:
 		return reports.MissingEntry, requests + " do not show what was registered or created"
 	case v.state == api.Listed && v.expected == "":
-		return reports.WrongContent, requests + " show entries that should not be there"
+		return reports.WrongContent, ""
 	case v.state != "":
 		return reports.WrongContent, wrongState(v)
 	case !x.isExchange():
-		return reports.WrongContent, "Messages of the server differ from those of Nacos"
+		return reports.WrongContent, ""
 	}
 	if v.differing != "" {
 		return reports.WrongContent, requests + " are answered with a wrong value of " + quote(v.differing)
@@ -157,7 +164,18 @@ func (d diagnosis) describe() (reports.DeviationKind, string) {
 	if name := onlyProperty(x, v.expected); name != "" {
 		return reports.WrongContent, "Instances are listed with a wrong value of " + quote(name)
 	}
-	return reports.WrongContent, requests + " get other data than from Nacos"
+	return reports.WrongContent, ""
+}
+
+func (d diagnosis) describeVaguely() string {
+	requests := d.examined.request.operation().name
+	switch {
+	case d.verdict.state == api.Listed:
+		return requests + " show entries that should not be there"
+	case !d.examined.isExchange():
+		return "Messages of the server differ from those of Nacos"
+	}
+	return requests + " get other data than from Nacos"
 }
 
 // onlyProperty returns the property of the listed instances that an expectation is about, or "" if it is about none or several.
