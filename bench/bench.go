@@ -82,7 +82,7 @@ const (
 // Run runs a load test. A server that fails or is too slow makes no error: the result says so.
 func Run(ctx context.Context, o Options) (*result.Run, error) {
 	cleaner := fixtures.NewCleaner(ctx, 0, o.Source.Target().All()...)
-	findWays(ctx, usesHTTP(o.Scenario), o.Source)
+	findWays(ctx, httpLoadOf(o.Scenario), o.Source)
 	run, err := measure(ctx, o)
 	if err != nil {
 		return nil, err

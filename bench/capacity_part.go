@@ -113,7 +113,7 @@ func (p *localPart) open(ctx context.Context, o order) (s fleetSetup, err error)
 
 	p.isInMemory = isInMemory(ctx, t)
 	p.cleaner = fixtures.NewCleaner(ctx, 0, t.All()...)
-	findWays(ctx, o.Shape.Share1x > 0, p.source)
+	findWays(ctx, httpLoad{exists: o.Shape.Share1x > 0}, p.source)
 	p.fleet, err = operation.OpenFleet(ctx, p.source, o.Shape, o.Part.Index)
 	if err != nil {
 		return s, err

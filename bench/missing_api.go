@@ -85,7 +85,7 @@ func notesOfPair(s *scenario.Scenario, a, b fixtures.Source) (notes []string) {
 
 	first := fixtures.HTTPAPI(a)
 	second := fixtures.HTTPAPI(b)
-	if usesHTTP(served) && s.API == "" && first != second {
+	if httpLoadOf(served).exists && s.API == "" && first != second {
 		notes = append(notes, fmt.Sprintf("requests over HTTP differ: the old server got %s, and the new server %s", first.Name, second.Name))
 	}
 	return notes

@@ -37,7 +37,7 @@ const LongestPair = 5 * time.Minute
 // If a server cannot do an operation, both servers get the other operations, and the comparison names it.
 func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (compare.Pairs, error) {
 	lost := LostAPIs(a, b)
-	findWays(ctx, usesHTTP(o.Scenario), a, b)
+	findWays(ctx, httpLoadOf(o.Scenario), a, b)
 
 	pairs, err := measureWhatBothCanDo(ctx, o, a, b, turns)
 	if err == nil && !o.Scenario.KillsNode() {

@@ -80,7 +80,7 @@ func PairSet(ctx context.Context, o SetOptions, a, b fixtures.Source) (compare.C
 	}
 
 	scenarios, notes := t.choose()
-	findWays(ctx, slices.ContainsFunc(scenarios, usesHTTP), a, b)
+	findWays(ctx, httpLoadOf(scenarios...), a, b)
 	t.set.Scenarios = len(scenarios)
 	t.set.Max = o.Options.Max
 	t.set.Accepted = o.Options.Accepted

@@ -3,6 +3,7 @@ package bench
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -11,17 +12,32 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
+// httpLoad says what a load sends over HTTP. A trial makes only the kinds of writes that its load makes anyway.
+type httpLoad struct{ exists, hasConfigs bool }
+
+func httpLoadOf(scenarios ...*scenario.Scenario) (load httpLoad) {
+	for _, s := range scenarios {
+		for _, o := range s.Operations {
+			load.exists = load.exists || o.Over == "http"
+			load.hasConfigs = load.hasConfigs || (o.Over == "http" && strings.HasSuffix(o.Send, "-config"))
+		}
+	}
+	return load
+}
+
 // findWays chooses the form of the HTTP requests for the first server, and gives it to all servers. So a pair gets the same requests,
 // and a new build that refuses them is worse.
-func findWays(ctx context.Context, hasLoadOverHTTP bool, sources ...fixtures.Source) {
+func findWays(ctx context.Context, load httpLoad, sources ...fixtures.Source) {
 	first := *sources[0].Target()
 	options := ways.Options{}
 
-	if hasLoadOverHTTP {
+	if load.exists {
 		first.API = fixtures.HTTPAPI(sources[0])
 		options.Has = func(feature string) bool {
-			return feature == first.API.Client && sources[0].Feature(feature) == fixtures.Answered
+			isUsed := feature == first.API.Client || (load.hasConfigs && feature == first.API.Admin)
+			return isUsed && sources[0].Feature(feature) == fixtures.Answered
 		}
+		options.Configs = load.hasConfigs && mayPublish(ctx, &first)
 		options.Instances = mayRegister(ctx, &first)
 
 		// All servers get the form, and only the search for leaks administers a server.
@@ -61,14 +77,15 @@ func unprovenMoves(ctx context.Context, source fixtures.Source, version *api.Ver
 	return ways.UnprovenMoves(ctx, &target, ways.Options{Instances: mayRegister(ctx, &target)}, form)
 }
 
-func usesHTTP(s *scenario.Scenario) bool {
-	return slices.ContainsFunc(s.Operations, func(o scenario.Operation) bool { return o.Over == "http" })
-}
-
 // mayRegister is false if instances can harm a server that stays. The preparation of the load may then refuse, before any write.
 func mayRegister(ctx context.Context, t *fixtures.Target) bool {
 	if t.Undo == nil {
 		return true
 	}
 	return harm.Examine(ctx, fixtures.HTTPOptionsOf(t.All())).RiskOf(harm.EphemeralNaming, harm.PersistentNaming, harm.ManyServices) == nil
+}
+
+// mayPublish is mayRegister for configurations.
+func mayPublish(ctx context.Context, t *fixtures.Target) bool {
+	return t.Undo == nil || harm.RiskOfManyConfigs(ctx, fixtures.HTTPOptionsOf(t.All())) == nil
 }

@@ -40,7 +40,9 @@ func (o Options) newTrial(ctx context.Context) *trial {
 	has := func(feature string) bool {
 		return feature != fixtures.HTTPv2 && server.Feature(feature) == fixtures.Answered
 	}
-	return &trial{node: &first, options: ways.Options{Instances: true, Administration: true, IsDisposable: first.Undo == nil, Has: has}}
+	options := ways.Options{Instances: true, Administration: true, IsDisposable: first.Undo == nil, Has: has}
+	options.Configs = o.configRisk == nil
+	return &trial{node: &first, options: options}
 }
 
 // FindWaysOfBase returns the value of Options.WaysOfBase for the cluster of an old build. It searches all routes, so that the new build

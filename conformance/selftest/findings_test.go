@@ -338,7 +338,7 @@ func TestEachChangeThatIsNotPushedIsAFinding(t *testing.T) {
 	const closed, removed = "naming.lifecycle.connection-close-pushed.grpc", "naming.lifecycle.deregistration-pushed.grpc"
 	run := runChanged(t, twoBugs, closed, removed, "naming.push.change-pushed.deregistration-udp")
 
-	want := []string{"Subscribers do not get the push after a deregistration", checksByLine()[line][closed].Rule.Violation}
+	want := []string{"Subscribers do not get the push after a deregistration over HTTP", checksByLine()[line][closed].Rule.Violation}
 	if found := titlesOf(run); !slices.Equal(found, want) {
 		t.Errorf("expected the findings %q, found %q", want, found)
 	}

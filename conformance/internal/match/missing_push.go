@@ -56,15 +56,20 @@ func (d diagnosis) changeToPush() string {
 
 	operation := step.request.operation().name
 	route := step.request.routeWithUse()
+	transport := " over HTTP"
+	if step.request.method == "" {
+		transport = " over gRPC"
+	}
+
 	switch {
 	case step.closes():
 		return "a provider has closed its connection"
 	case route == "":
 		return ""
 	case operation == deregistrations, strings.Contains(step.request.body, wire.VerbDeregister):
-		return "a deregistration"
+		return "a deregistration" + transport
 	case operation == registrations, strings.Contains(step.request.body, wire.VerbRegister):
-		return "a registration"
+		return "a registration" + transport
 	}
 	return route
 }
