@@ -32,7 +32,7 @@ type changedServer struct {
 
 // slowServers must fail gate and pair. The tests run them in virtual time, and BenchmarkSlowServers as processes.
 var slowServers = []changedServer{
-	{name: "delay", fault: delay(20 * time.Millisecond), cause: "Latency of half"},
+	{name: "delay", fault: delay(20 * time.Millisecond), cause: "p50 latency"},
 	{name: "delay-http", fault: of("/http", delay(5*time.Millisecond)), cause: "query/http: median"},
 	{name: "delay-grpc", fault: of("/grpc", delay(5*time.Millisecond)), cause: "query/grpc: median"},
 	{name: "tail-http", fault: of("query/http", every(10, delay(300*time.Millisecond))), cause: "query/http: tail"},

@@ -66,13 +66,13 @@ func TestASetHasOneVerdict(t *testing.T) {
 	}{
 		"equal":             {healthy, healthy, compare.Same, "above 10 % is ruled out in each of 2 scenarios"},
 		"more CPU time":     {healthy, of("get-config/", func(c *call) { c.spend(150*time.Microsecond, 0) }), compare.Worse, "get-config: CPU time"},
-		"a delay":           {healthy, of("get-config/", delay(time.Millisecond)), compare.Worse, "get-config: Latency"},
+		"a delay":           {healthy, of("get-config/", delay(time.Millisecond)), compare.Worse, "get-config: p50 latency"},
 		"less CPU time":     {of("get-config/", func(c *call) { c.spend(150*time.Microsecond, 0) }), healthy, compare.Better, "get-config: CPU time"},
 		"slow only once":    {healthy, of("beat/", slowAtFirst), compare.Same, "not compared: authentication"},
 		"one burst of work": {healthy, of("beat/", burstAtFirst), compare.Same, "not compared: authentication"},
 		"new operation":     {of("get-config/", refuse), healthy, compare.Unresolved, "not compared: get-config/http, which the old server cannot do"},
 		"lost operation":    {healthy, of("get-config/", refuse), compare.Worse, "the new server cannot do get-config/http"},
-		"slow, and a loss":  {healthy, slowAndIncomplete, compare.Worse, "beat: Latency"},
+		"slow, and a loss":  {healthy, slowAndIncomplete, compare.Worse, "beat: p50 latency"},
 		"first server dies": {dying, healthy, compare.Unresolved, "beat: "},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -116,7 +116,7 @@ func TestEachPartOfATitleIsConfirmed(t *testing.T) {
 	}
 
 	g := NewWithT(t)
-	g.Expect(sentencesOf(gateLog(all...))).To(ConsistOf("A no longer returns a and b; also B and other routes"))
+	g.Expect(sentencesOf(gateLog(all...))).To(ConsistOf("A no longer returns a and b; also B and other endpoints"))
 	g.Expect(parts).To(ConsistOf("Aa", "Ab", "Ba", "Bb", "CaDa", "CbDb"))
 }
 

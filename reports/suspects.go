@@ -205,7 +205,7 @@ func (c Confirmation) statements() (all []Statement) {
 	if c.HasBase {
 		builds = "on both builds"
 	}
-	note.Text = fmt.Sprintf("To rule out chance, %d of the differing cases and checks ran again for %s, %s. Results: %s.",
+	note.Text = fmt.Sprintf("To rule out chance, %d of the differing requests and checks ran again for %s, %s. Results: %s.",
 		len(c.Suspects), Duration(c.Lasted), builds, plaintext.JoinWithAnd(parts))
 	return slices.Concat(all, c.unclearedSuspects(), c.seldomSuspects(), c.unexplainedSuspects(), []Statement{note})
 }

@@ -69,8 +69,8 @@ func definitionsFor(run *result.Run) []definition {
 	all := []definition{
 		relativeServerCPU,
 		serverCPU,
-		{name: "Latency of half of the requests in ms", kind: median, value: interval.medianMs},
-		{name: "Latency of 99 % of the requests in ms", kind: tail, value: interval.totalTailMs},
+		{name: p50Name, kind: median, value: interval.medianMs},
+		{name: p99Name, kind: tail, value: interval.totalTailMs},
 		{name: "Throughput" + timeBetweenAnswers, kind: throughput, value: interval.msBetweenAnswers},
 		failedRequests("Failed requests in %", allOperations),
 		longestStall,

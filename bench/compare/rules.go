@@ -22,11 +22,16 @@ func (t trial) withAcceptance(d definition) (trial, *decision.Regression) {
 		return t, nil
 	}
 
-	name := Figure{Name: d.name, kind: d.kind}.inUsualUnit().Name
+	prefix := ""
 	if t.scenario != "" {
-		name = t.scenario + ": " + name
+		prefix = t.scenario + ": "
 	}
-	accepted := decision.Tolerating(name, t.accepted, t.minChange)
+
+	name := Figure{Name: d.name, kind: d.kind}.inUsualUnit().Name
+	accepted := decision.Tolerating(prefix+name, t.accepted, t.minChange)
+	if earlier, wasRenamed := earlierNames[name]; wasRenamed && accepted == nil {
+		accepted = decision.Tolerating(prefix+earlier, t.accepted, t.minChange)
+	}
 	if accepted == nil {
 		return t, nil
 	}

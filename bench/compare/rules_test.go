@@ -30,12 +30,13 @@ func TestARegressionIsAcceptedUpToItsLimit(t *testing.T) {
 		"within the limit":     {turnsWith(1.5, 1), accepting(0.7, "*CPU time*"), compare.Same, "^accepted up to 70 %: .*CPU time.*: an audit$"},
 		"above the limit":      {turnsWith(2, 1), accepting(0.7, "*CPU time*"), compare.Worse, "above the accepted 70 %"},
 		"at the limit":         {turnsWith(1.69, 1), accepting(0.7, "*CPU time*"), compare.Unresolved, "CPU time"},
-		"another figure":       {turnsWith(1.5, 1.5), accepting(0.7, "*CPU time*"), compare.Worse, "Latency"},
+		"another figure":       {turnsWith(1.5, 1.5), accepting(0.7, "*CPU time*"), compare.Worse, "p50 latency"},
+		"a name of 0.9.0":      {turnsWith(1, 1.5), accepting(0.7, "*Latency of half*"), compare.Same, "^accepted up to 70 %: .*latency"},
 		"a part of the name":   {turnsWith(1.5, 1), accepting(0.7, "CPU time"), compare.Worse, "not used"},
 		"another scenario":     {turnsWith(1.5, 1), accepting(0.7, "writes: *"), compare.Worse, "not used"},
 		"no longer needed":     {turnsWith(1, 1), accepting(0.7, "*CPU time*"), compare.Same, "not used"},
 		"failures":             {failing, accepting(1e9, "*Failed*"), compare.Worse, "Failed"},
-		"a doubt of its peers": {turnsWith(1.5, 1.12), accepting(0.7, "*CPU time*"), compare.Unresolved, "Latency"},
+		"a doubt of its peers": {turnsWith(1.5, 1.12), accepting(0.7, "*CPU time*"), compare.Unresolved, "p50 latency"},
 	} {
 		g := NewWithT(t)
 		set := compare.Set{Scenarios: 16, Accepted: c.accepted}

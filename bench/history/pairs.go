@@ -132,10 +132,11 @@ type pairSeries []*Pair
 func (p *Pair) point() Point { return Point{Commit: p.Commit, Version: p.New.Version, Start: p.Start} }
 
 func (p *Pair) nameOf(f PairFigure) string {
+	name := compare.CurrentName(f.Name)
 	if f.Scenario == p.Scenario {
-		return f.Name
+		return name
 	}
-	return f.Scenario + ": " + f.Name
+	return f.Scenario + ": " + name
 }
 
 func (p *Pair) find(name string) (f PairFigure, isKnown bool) {

@@ -37,7 +37,7 @@ func TestDeclaredRoutesDecideAGate(t *testing.T) {
 	saying := func(text string) OmegaMatcher { return ContainElement(HaveField("Text", ContainSubstring(text))) }
 
 	run, baseline := testWithJars(t, conformance.Options{}, jarWith(map[string]string{"/v1/cs/orders": "READ"}))
-	g.Expect(conformance.NotTested(run)).To(saying("1 of the 2 routes of this build"))
+	g.Expect(conformance.NotTested(run)).To(saying("1 of the 2 endpoints of this build"))
 	g.Expect(conformance.NotTested(run)).To(ContainElement(HaveField("Details", ConsistOf(MatchRegexp(`^config, .*no description.*/v1/cs/orders`)))))
 	gate := conformance.Options{Baseline: baseline}
 
@@ -61,7 +61,7 @@ func TestDeclaredRoutesDecideAGate(t *testing.T) {
 
 	run, withoutRoutes := testWithJars(t, conformance.Options{Baseline: compared})
 	g.Expect(run.Exit).To(Equal(reports.ExitExpected))
-	g.Expect(conformance.NotTested(run)).To(saying("routes that nacos-tck knows"))
+	g.Expect(conformance.NotTested(run)).To(saying("endpoints that nacos-tck knows"))
 
 	run, _ = testWithJars(t, conformance.Options{Baseline: withoutRoutes}, opened)
 	g.Expect(run.Exit).To(Equal(reports.ExitExpected))

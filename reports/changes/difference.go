@@ -89,7 +89,7 @@ func (f Frequency) Plus(more Frequency) Frequency {
 func (f Frequency) Share() float64 { return float64(f.Shown) / float64(max(1, f.Of)) }
 
 var differenceWords = map[DifferenceKind]string{
-	NewProperty: "new property", NewWording: "new wording", TowardsNacos: "closer to Nacos", FailureGone: "fixed", NewRoute: "new route",
+	NewProperty: "new property", NewWording: "new wording", TowardsNacos: "closer to Nacos", FailureGone: "fixed", NewRoute: "new endpoint",
 }
 
 func (d Difference) word() string {

@@ -181,11 +181,11 @@ func TestOneCauseIsOneEntry(t *testing.T) {
 		},
 		"a header, and lost data in one of its answers": {
 			append(newHeader("new", "ABCDE"), changed("A", "A", "a", "1", "")),
-			[]string{"On many routes, the server returns header Content-Type as `new` instead of `old`", "A no longer returns a"},
+			[]string{"On many endpoints, the server returns header Content-Type as `new` instead of `old`", "A no longer returns a"},
 		},
 		"a header with another value on one route": {
 			append(newHeader("html", "A"), newHeader("new", "BCDEF")...),
-			[]string{"On many routes, the server returns header Content-Type as `new` instead of `old` + " +
+			[]string{"On many endpoints, the server returns header Content-Type as `new` instead of `old` + " +
 				"A returns header Content-Type as `html` instead of `old`"},
 		},
 	} {

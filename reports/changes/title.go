@@ -55,7 +55,7 @@ func (d *Member) phrase() phrase {
 	case a.IsBlocked && a.After.Class == AnswerSuccess: // the two answers are of different steps
 		return phrase{verb: "now gets the data of its set-up"}
 	case a.IsBlocked:
-		return phrase{verb: "answers " + a.After.Value + " in the set-up of other cases"}
+		return phrase{verb: "answers " + a.After.Value + " in the set-up of other requests"}
 	case d.impact() == AccessAllowed:
 		return phrase{verb: "is now allowed"}
 	case d.impact() == AccessRefused:
@@ -142,7 +142,7 @@ func (c claim) String() string {
 
 	routes := c.subjects()
 	if first.isWidespread && len(routes) >= ManyRoutes {
-		return "On many routes, the server " + what
+		return "On many endpoints, the server " + what
 	}
 
 	condition := claim(lists.Filter(c, func(d *Member) bool { return d.subject() == routes[0] })).condition()
@@ -155,7 +155,7 @@ func (c claim) String() string {
 		text += "; also " + routes[1]
 	}
 	if len(routes) > MostInTitle { // only a sample of these routes is repeated, so their number is not confirmed
-		text += " and other routes"
+		text += " and other endpoints"
 	}
 	return text
 }

@@ -22,7 +22,7 @@ func (s *Sweep) newCheck(example *testcase.Case) engine.Check {
 		Labels:     []string{"transport:" + r.API},
 		WithFaults: true, // a slow or lost answer concerns only its own case
 		Rule: engine.Rule{
-			Description: fmt.Sprintf("The server should answer all cases of the operation %s as Nacos does.", r.Name),
+			Description: fmt.Sprintf("The server should answer all requests for the operation %s as Nacos does.", r.Name),
 			Expected:    "the answers and effects of Nacos " + s.standard.Source,
 			Level:       reports.Should, Tier: "complete", Sources: s.sources(),
 		},
@@ -34,7 +34,7 @@ func (s *Sweep) newCheck(example *testcase.Case) engine.Check {
 
 	if example.Class == testcase.ByCaller {
 		check.Scenarios = []string{scenarioOf(operations.AuthArea, testcase.NoRisk)}
-		check.Rule.Description = "The server must permit each route only to the callers who have its permission."
+		check.Rule.Description = "The server must permit each endpoint only to the callers who have its permission."
 		check.Rule.Level = reports.Must
 	}
 

@@ -47,7 +47,7 @@ func coverage(run *reports.Run, results map[string]reports.CheckResult) reports.
 		}
 	}
 
-	share := fmt.Sprintf("Generated requests (--select sweep) have tested %d of the %d routes %s.", tested, len(all), origin)
+	share := fmt.Sprintf("Generated requests (--select sweep) have tested %d of the %d endpoints %s.", tested, len(all), origin)
 	if kept > 0 {
 		share += fmt.Sprintf(" The answers of %d more were only kept for a baseline.", kept)
 	}

@@ -65,7 +65,7 @@ func (s *Sweep) Describe(h *reports.Header) {
 
 	list, err := s.declared()
 	if err != nil {
-		text := fmt.Sprintf("The routes of the build were not read: %v. Repair or remove that file.", err)
+		text := fmt.Sprintf("The endpoints of the build were not read: %v. Repair or remove that file.", err)
 		h.Statements = append(h.Statements, reports.Statement{Topic: "routes-not-read", Kind: reports.StatementWarning, Text: text})
 	}
 	if list == nil {
@@ -80,7 +80,7 @@ func (s *Sweep) Describe(h *reports.Header) {
 	if _, unprotected := list.Changes(s.earlierRoutes()); len(unprotected) > 0 {
 		h.Statements = append(h.Statements, reports.Statement{
 			Topic: "unprotected-routes", Kind: reports.StatementWarning, Details: unprotected,
-			Text: "New routes declare no permission. Add @Secured to their handlers, unless anybody may call them.",
+			Text: "New endpoints declare no permission. Add @Secured to their handlers, unless anybody may call them.",
 		})
 	}
 }

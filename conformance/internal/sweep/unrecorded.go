@@ -81,7 +81,7 @@ func (s *Sweep) unrecordedCheck(example *testcase.Case) engine.Check {
 
 	rule := &check.Rule
 	if example.Risk == testcase.NoRisk {
-		rule.Description = fmt.Sprintf("The server should answer all cases of the operation %s as the baseline does.", r.Name)
+		rule.Description = fmt.Sprintf("The server should answer all requests for the operation %s as the baseline does.", r.Name)
 		rule.Expected = "the answers and effects of the baseline"
 		rule.Sources = []reports.Source{{Text: "the baseline"}}
 	}
@@ -131,6 +131,6 @@ func customWarning(run *reports.Run) []reports.Statement {
 
 	return []reports.Statement{{
 		Topic: "custom-operations", Kind: reports.StatementWarning, Details: details,
-		Text: "Some routes of --operations were not tested.",
+		Text: "Some endpoints of --operations were not tested.",
 	}}
 }

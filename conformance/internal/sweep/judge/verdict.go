@@ -36,7 +36,7 @@ func Verdict(h engine.History, s *Standard, example *testcase.Case) {
 		h.ReportComparison(compared)
 	}
 
-	count := fmt.Sprintf("%d of %d cases differ", e.differing, e.planned)
+	count := fmt.Sprintf("%d of %d requests differ", e.differing, e.planned)
 	undecided := max(e.planned-e.decided, compared.Undecided)
 
 	switch {
@@ -57,7 +57,7 @@ func Verdict(h engine.History, s *Standard, example *testcase.Case) {
 	// A case without a usable answer must not pass.
 	case undecided > 0:
 		total := max(e.planned, compared.Compared+compared.Undecided)
-		h.Decide(reports.Inconclusive, "undecided", fmt.Sprintf("the server was too slow for %d of %d cases", undecided, total))
+		h.Decide(reports.Inconclusive, "undecided", fmt.Sprintf("the server was too slow for %d of %d requests", undecided, total))
 
 	// A known failure comes after the undecided cases, because such a case could be a change.
 	case e.known != nil:

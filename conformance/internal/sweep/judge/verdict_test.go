@@ -116,7 +116,7 @@ func TestTheVerdictOfACheckOfTheSweep(t *testing.T) {
 
 	const (
 		passes    = "^pass/: 1 cases$"
-		fails     = "^fail/" + reports.CaseDiffers + `: .*weight is "3".* \(1 of 1 cases differ\)`
+		fails     = "^fail/" + reports.CaseDiffers + `: .*weight is "3".* \(1 of 1 requests differ\)`
 		known     = "^fail/" + reports.DiffersFromNacos
 		undecided = "^inconclusive/undecided: .* 1 of 1 cases"
 	)
@@ -149,7 +149,7 @@ func TestTheVerdictOfACheckOfTheSweep(t *testing.T) {
 		"lacking, without binding": {writeCase(boundBy(testcase.NoDifferences)), one("www", withBaseline, lacking), passes},
 
 		"only compared cases":       {writeCase(), compared(comparison{Compared: 2}), "^pass/: 2 cases$"},
-		"an undecided comparison":   {writeCase(), compared(comparison{Compared: 2, Undecided: 2}), "^inconclusive/undecided: .* 2 of 4 cases"},
+		"an undecided comparison":   {writeCase(), compared(comparison{Compared: 2, Undecided: 2}), "^inconclusive/undecided: .* 2 of 4 requests"},
 		"no case was kept":          {writeCase(), compared(comparison{NotKept: 2, NotInBaseline: 2}), "^inconclusive/" + reports.NoUsableCase},
 		"one case was kept":         {writeCase(), compared(comparison{NotKept: 1, NotInBaseline: 2}), "^" + string(reports.Inapplicable) + "/" + reports.AnswersKept},
 		"no new case was kept":      {writeCase(), compared(comparison{NotKept: 1, NotInBaseline: 1, Compared: 1}), passes},
@@ -178,7 +178,7 @@ func TestAFailureHasTheSymptomsOfAllCasesAndTheRequestsOfTheFirst(t *testing.T) 
 		Verdict(h, standardWith(cases...), cases[0])
 	}, events...)
 
-	g.Expect(result.Reason).To(HaveSuffix("(4 of 4 cases differ)"))
+	g.Expect(result.Reason).To(HaveSuffix("(4 of 4 requests differ)"))
 	g.Expect(result.Symptoms).To(HaveExactElements(
 		reports.Symptom{Code: "wrong-content", Case: "first"}, reports.Symptom{Code: "no-effect", Case: "second"},
 		reports.Symptom{Code: "wrong-content", Case: "unproven", IsUnproven: true}, reports.Symptom{Code: lostWrite, Count: 1}))

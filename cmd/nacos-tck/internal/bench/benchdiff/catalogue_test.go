@@ -61,8 +61,8 @@ var catalogue = []struct {
 	server server
 	cause  string
 }{
-	{"20 ms of delay", delay("", 1, 20), "Latency of half"},
-	{"1 ms of delay", delay("", 1, 1), "Latency of half"},
+	{"20 ms of delay", delay("", 1, 20), "p50 latency"},
+	{"1 ms of delay", delay("", 1, 1), "p50 latency"},
 	{"delay over HTTP", delay("http", 1, 2), "query/http: median"},
 	{"delay over gRPC", delay("grpc", 1, 2), "query/grpc: median"},
 	{"slow tail over HTTP", delay("query/http", 0.05, 500), "query/http: tail"},
@@ -74,12 +74,12 @@ var catalogue = []struct {
 	{"one stall", pause(2, 25), "stall"},
 	{"long garbage collections", pause(0.3, 4), "stall"},
 	{"a lock that is held twice a second", pause(0.05, 0.5), "query/grpc: tail"},
-	{"slower and slower", func(r *request) { r.latency += r.at }, "Latency of half"},
+	{"slower and slower", func(r *request) { r.latency += r.at }, "p50 latency"},
 	{"rare operation fails", fail("register/http", 1), "register/http: failed"},
 	{"rare operation often fails", fail("register/grpc", 0.5), "register/grpc: failed"},
 	{"2 % fail", fail("", 0.02), "Failed requests"},
 	{"0.5 % fail", fail("", 0.005), "Failed requests"},
-	{"cheaper but slower", func(r *request) { r.cpu, r.latency = r.cpu/2, r.latency+5 }, "Latency of half"},
+	{"cheaper but slower", func(r *request) { r.cpu, r.latency = r.cpu/2, r.latency+5 }, "p50 latency"},
 	{"faster but for one operation", func(r *request) { r.latency /= 2; delay("register", 1, 20)(r) }, "register/http: median"},
 	{"half the rate for workers", func(r *request) { r.latency *= 2 }, "query/http: throughput"},
 	{"wasted CPU time", func(r *request) { r.cpu *= 1.15 }, "CPU time of the server"},
