@@ -37,8 +37,10 @@ var messagesOfTypes = map[string][]tolerated.Message{
 
 // Accept reads the answer to a request. Over gRPC, Nacos answers it with the payload type.
 func (c Client) Accept(a api.Answer, payloadType string) *match.Fault {
-	// A refused health check does no harm by itself, and not every SDK looks at its outcome.
-	if a.Type == HealthChecked && c.sdk.isMeasured() && c.isRefusal(a) && c.sdk.judge(a, tolerated.KeepAlive) == nil {
+	// A refused health check does no harm by itself, and not every SDK looks at its outcome. A client with needsOutcome does: it reads
+	// resultCode if success is missing, which no change of a single property shows.
+	isRefusedCheck := a.Type == HealthChecked && c.isRefusal(a)
+	if isRefusedCheck && c.sdk.isMeasured() && !c.needsOutcome && c.sdk.judge(a, tolerated.KeepAlive) == nil {
 		return nil
 	}
 	return c.accept(a, payloadType, messagesOfTypes[payloadType]...)

@@ -2,7 +2,10 @@ package official
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/match"
@@ -120,15 +123,13 @@ func (c Client) finds(a api.Answer, list map[string]any, service api.Service, ad
 
 // checkInstance follows the filter by which clients select the instances that can take requests.
 func checkInstance(i api.Host) *match.Fault {
-	weight, hasWeight := i.Raw["weight"].(float64)
-
 	var wrong string
 	switch {
-	case i.Raw["healthy"] == false:
+	case isOff(i.Raw["healthy"]):
 		wrong = "healthy"
-	case i.Raw["enabled"] == false:
+	case isOff(i.Raw["enabled"]):
 		wrong = "enabled"
-	case hasWeight && weight <= 0:
+	case isOff(i.Raw["weight"]):
 		wrong = "weight"
 	case i.Raw["metadata"] == nil:
 		return lacking("metadata")
@@ -138,6 +139,13 @@ func checkInstance(i api.Host) *match.Fault {
 		return nil
 	}
 	return &match.Fault{Kind: reports.WrongContent, Text: "Instances are listed with a wrong value of " + match.Quote(wrong)}
+}
+
+// isOff reports whether a value means false or no positive number, also for a client that converts it from another type.
+func isOff(value any) bool {
+	text := fmt.Sprint(value)
+	number, err := strconv.ParseFloat(text, 64)
+	return strings.EqualFold(text, "false") || (err == nil && number <= 0)
 }
 
 // Known returns the sorted addresses that a subscriber knows after it has got the lists. The fault says why it has dropped the last list.
@@ -199,7 +207,7 @@ func (c Client) checkChange(list, previous map[string]any, service api.Service) 
 	return nil
 }
 
-// checkName, checkClusters and checkInstance judge only values of the right type. A client that gets here tolerates the other forms.
+// checkName and checkClusters judge only values of the right type. A client that gets here tolerates the other forms.
 func checkName(list map[string]any, service api.Service, form nameForm) *match.Fault {
 	name, isText := list["name"].(string)
 	group, _ := list["groupName"].(string)

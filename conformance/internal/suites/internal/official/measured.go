@@ -127,7 +127,7 @@ func firstDeviations(result tolerated.SDK, messages []tolerated.Message, find de
 
 	for _, path := range slices.Sorted(maps.Keys(properties)) {
 		for _, d := range find(path, properties[path]) {
-			if slices.Contains(d.property.Breaks, d.form) {
+			if slices.Contains(d.property.Breaks, d.form) || d.isWordForValue() {
 				return &d, nil
 			}
 			if !d.property.Tolerates(d.form) {
@@ -136,6 +136,19 @@ func firstDeviations(result tolerated.SDK, messages []tolerated.Message, find de
 		}
 	}
 	return nil, unknown
+}
+
+// isWordForValue reports whether the SDK reads a number or a boolean, and gets a text such as a date. The trials send only an empty
+// text, which Jackson takes for null. No library converts other words. An SDK that breaks on a collection does read the property.
+func (d deviation) isWordForValue() bool {
+	sent := typesOfForms[d.property.Sent]
+	if d.form != tolerated.Text || (sent != aNumber && sent != aBoolean) {
+		return false
+	}
+
+	text, _ := d.value.(string)
+	isConverted := slices.Contains([]string{"", "null", "true", "false"}, strings.ToLower(strings.TrimSpace(text)))
+	return !isConverted && slices.Contains(d.property.Breaks, tolerated.Collection)
 }
 
 var typesOfForms = map[tolerated.Form]jsonType{

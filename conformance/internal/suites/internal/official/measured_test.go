@@ -227,3 +227,34 @@ func TestFaultNamesVersionsAndValue(t *testing.T) {
 		}
 	}
 }
+
+// The trials change one property at a time, and to one value of each form.
+func TestFaultsBetweenTheTrials(t *testing.T) {
+	discovers := func(inList, inInstance string) *match.Fault {
+		body := `{"resultCode":200,"serviceInfo":{` + inList + `"name":"s","hosts":[{` + inInstance + `"ip":"127.0.0.1","port":80,"metadata":{"a":"b c"}}]}}`
+		return java2.Discovers(api.Answer{Type: Subscribed, Body: body}, testService, testAddress)
+	}
+	refusedCheck := api.Answer{Type: HealthChecked, Body: `{"resultCode":500,"errorCode":500}`}
+
+	for name, c := range map[string]struct {
+		fault  *match.Fault
+		breaks bool
+	}{
+		"an empty text for a number":    {discovers(`"lastRefTime":"",`, ""), false},
+		"a date for a number":           {discovers(`"lastRefTime":"2024-01-01 12:00:00",`, ""), true},
+		"a word for a boolean":          {discovers("", `"ephemeral":"yes",`), true},
+		"a boolean with a capital":      {discovers("", `"ephemeral":"True",`), false},
+		"a word that is never read":     {discovers(`"valid":"yes",`, ""), false},
+		"healthy as a number":           {discovers("", `"healthy":1,`), false},
+		"unhealthy as a number":         {discovers("", `"healthy":0,`), true},
+		"disabled as a text":            {discovers("", `"enabled":"false",`), true},
+		"a weight as a text":            {discovers("", `"weight":"1.0",`), false},
+		"no weight as a text":           {discovers("", `"weight":"0.0",`), true},
+		"a refused health check in Go":  {golang.Accept(refusedCheck, HealthChecked), true},
+		"that refusal, unread, in Rust": {rust.Accept(refusedCheck, HealthChecked), false},
+	} {
+		if (c.fault != nil) != c.breaks {
+			t.Errorf("%s: expected a fault: %t, found %+v", name, c.breaks, c.fault)
+		}
+	}
+}
