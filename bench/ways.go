@@ -50,7 +50,7 @@ func findWays(ctx context.Context, load httpLoad, sources ...fixtures.Source) {
 	sources[0].Target().Undo.Adjust(found.Form)
 
 	for _, source := range sources[1:] {
-		form := found.Form.WithoutMoves(unprovenMoves(ctx, source, first.API, found.Form))
+		form := found.Form.WithoutMoves(unprovenMoves(ctx, load, source, first.API, found.Form))
 		source.Target().Ways = api.Ways{Form: form}
 		source.Target().Undo.Adjust(form)
 	}
@@ -67,14 +67,16 @@ func findWays(ctx context.Context, load httpLoad, sources ...fixtures.Source) {
 }
 
 // unprovenMoves is ways.UnprovenMoves for a further server of a pair.
-func unprovenMoves(ctx context.Context, source fixtures.Source, version *api.Version, form api.Form) []string {
+func unprovenMoves(ctx context.Context, load httpLoad, source fixtures.Source, version *api.Version, form api.Form) []string {
 	if source.IsDisposable() || len(form.RoutesWithMoves()) == 0 {
 		return nil
 	}
 
 	target := *source.Target()
 	target.API = version
-	return ways.UnprovenMoves(ctx, &target, ways.Options{Instances: mayRegister(ctx, &target)}, form)
+
+	options := ways.Options{Instances: mayRegister(ctx, &target), Configs: load.hasConfigs && mayPublish(ctx, &target)}
+	return ways.UnprovenMoves(ctx, &target, options, form)
 }
 
 // mayRegister is false if instances can harm a server that stays. The preparation of the load may then refuse, before any write.
