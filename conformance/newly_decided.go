@@ -3,9 +3,11 @@ package conformance
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/match"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/ways"
@@ -60,7 +62,7 @@ func newlyDecided(o Options, plan reports.Plan) (all []reports.Expectation) {
 		}
 
 		excuse := excuseAsNewlyDecided(c.ID)
-		parts := o.ways.earlier.undecidedParts(c, earlier)
+		parts := slices.Concat(o.ways.earlier.undecidedParts(c, earlier), renamedSymptoms(o, c.ID))
 
 		// Another set-up changes the data of all cases of the sweep, also of those that the file does not list.
 		isListed := slices.ContainsFunc(earlier, func(e reports.Expectation) bool { return e.Covers(c.ID) })
@@ -158,6 +160,27 @@ func (s earlierSetUps) undecidedParts(c reports.PlannedCheck, earlier []reports.
 		}
 	}
 	return parts
+}
+
+// renamedSymptoms returns what the known symptoms of a check of the table of clients may be called today.
+//
+// Release 0.9.0 judged answers by rules, which called null in a required property missing, and a missing group in a list wrong. Of
+// several faults in one answer it also named another. So its two symptoms for an unreadable answer stand for each other.
+func renamedSymptoms(o Options, check string) (today []reports.KnownSymptom) {
+	if o.Catalogue == 0 || o.Catalogue > lastCatalogueWithFixedForms || !strings.HasPrefix(check, "naming.compat.official-clients.") {
+		return nil
+	}
+
+	missing := reports.KnownSymptom{Code: match.Missing, Case: string(reports.MissingProperty)}
+	unusable := reports.KnownSymptom{Code: match.WrongBody, Case: string(reports.WrongSuccess)}
+	others := map[reports.KnownSymptom]reports.KnownSymptom{missing: unusable, unusable: missing}
+
+	for _, e := range o.Expectations {
+		if other, isUnreadable := others[e.Symptom]; isUnreadable && e.Covers(check) {
+			today = append(today, other)
+		}
+	}
+	return today
 }
 
 // explains reports whether the set-ups of the earlier release can be the cause of a known failure.

@@ -143,3 +143,34 @@ func TestAFileFromBeforeTheSearchExcusesRefusedFormsOnlyIfItHasARefusal(t *testi
 		NewWithT(t).Expect(len(newChecks(o, plan)) > 0).To(Equal(isExcused), string(kind))
 	}
 }
+
+func TestAnUnreadablePropertyStaysKnownFromRelease090(t *testing.T) {
+	const cell = "naming.compat.official-clients.rust-discover"
+	missing := reports.Symptom{Code: "missing", Case: string(reports.MissingProperty)}
+	unusable := reports.Symptom{Code: "wrong-body", Case: string(reports.WrongSuccess)}
+	lost := reports.Symptom{Code: "missing", Case: string(reports.MissingEntry)}
+
+	for _, c := range []struct {
+		check        string
+		catalogue    int
+		known, found reports.Symptom
+		exit         int
+	}{
+		{cell, lastCatalogueWithFixedForms, missing, unusable, 0},
+		{cell, lastCatalogueWithFixedForms, unusable, missing, 0},
+		{cell, lastCatalogueWithFixedForms, missing, lost, 1},
+		{cell, lastCatalogueWithFixedForms, lost, unusable, 1},
+		{cell, lastCatalogueWithFixedForms + 1, missing, unusable, 1},
+		{"a", lastCatalogueWithFixedForms, missing, unusable, 1},
+	} {
+		known := reports.Expectation{Check: c.check, Verdict: reports.Fail, Symptom: decision.Known(c.known)}
+		o := Options{Expectations: []reports.Expectation{known}, Catalogue: c.catalogue, ways: &runWays{}}
+		plan := reports.Plan{Checks: []reports.PlannedCheck{{ID: c.check, Applies: true}}}
+
+		run := decision.Assemble(&reports.Log{
+			Plan: plan, Expectations: append(o.Expectations, newlyDecided(o, plan)...), End: &reports.End{},
+			Results: []reports.Result{{Check: c.check, Verdict: reports.Fail, Symptoms: []reports.Symptom{c.found}}},
+		})
+		NewWithT(t).Expect(run.Exit).To(Equal(c.exit), "%+v", c)
+	}
+}
