@@ -1,4 +1,5 @@
 // Package baseline keeps the whole answers of a run, and finds what a later run answers differently. It sends nothing.
+// The status alone is not enough: clients notice a lost property, although the status is still 200.
 // docs/reference/baseline.md has the rules.
 //
 // A new mask is a row with "since" in masks.go, and has an example in masks_test.go.

@@ -58,7 +58,8 @@ func access(data seed.Seed, line behaviour.Behaviour) refserver.Option {
 	return refserver.WithAuthentication(a)
 }
 
-// startServers starts a cluster with the data of the seed.
+// startServers starts a cluster with the data of the seed. Unlike the servers for a library, it keeps the known defects of its release
+// line, because the application will meet those defects too.
 func (r *run) startServers() error {
 	line, err := behaviour.ForLine(behaviour.Line(r.Line))
 	if err != nil {

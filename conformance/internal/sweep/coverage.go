@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
+// noDescription is the reason for a route that only the jars name. Nobody knows what a request would do there, so it could harm the server.
 const noDescription = "they have no description, so they get no request"
 
 // coverage counts the tested routes, and names the others by area and reason. results has the selected checks.
