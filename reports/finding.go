@@ -94,8 +94,7 @@ func (c *console) explainFirstCheck(p Problem) {
 	check := p.Checks[0]
 	c.items(p)
 
-	// The cause of a blocked check is not what its requirement is about, and all checks of clients have the same requirement.
-	if len(check.Evidence) > 0 && !check.Blocked && !check.isOfClient() {
+	if len(check.Evidence) > 0 && check.violatesRequirement() {
 		c.field("requires", check.Sentence)
 		if check.Expected != "" {
 			c.field("expected", check.Expected)
@@ -117,6 +116,13 @@ func (c *console) explainFirstCheck(p Problem) {
 		c.line("  %-*s%s", indent-2, label, line)
 		label = ""
 	}
+}
+
+// violatesRequirement is false if the sentence of the requirement would mislead: a step before its subject has gone wrong, or it is the
+// requirement that all checks of clients share.
+func (c CheckResult) violatesRequirement() bool {
+	hasOtherCause := c.deviates() && c.Deviation.Kind.IsCause() && c.Deviation.Blocks
+	return !c.Blocked && !hasOtherCause && !c.isOfClient()
 }
 
 // items prints what the title of a problem sums up.
@@ -232,6 +238,13 @@ func evidence(check CheckResult, width int) []string {
 	const most, mostLinesOfRequest, linesOfCause = 6, 10, 4
 	events := check.Evidence
 	decisive := decisiveEvent(check)
+
+	// Lines begin with what this text mentions. A reason can quote a whole answer, so the failing value is the better choice.
+	focus := check.Reason
+	if check.deviates() && check.Deviation.Found != "" {
+		focus = check.Deviation.Found
+	}
+
 	var lines []string
 	left := 0
 	for i, event := range events {
@@ -245,13 +258,13 @@ func evidence(check CheckResult, width int) []string {
 		}
 		switch {
 		case i == decisive && check.deviates() && check.Deviation.Kind == Refused: // any part of the request can be the cause
-			lines = append(lines, describe(event, check.Reason, width, mostLinesOfRequest, 4)...)
+			lines = append(lines, describe(event, focus, width, mostLinesOfRequest, 4)...)
 		case i == decisive:
-			lines = append(lines, describe(event, check.Reason, width, linesOfCause, 4)...)
+			lines = append(lines, describe(event, focus, width, linesOfCause, 4)...)
 		case i == 0:
-			lines = append(lines, describe(event, check.Reason, width, linesOfCause, 1)...)
+			lines = append(lines, describe(event, focus, width, linesOfCause, 1)...)
 		default:
-			lines = append(lines, describe(event, check.Reason, width, 1, 1)...)
+			lines = append(lines, describe(event, focus, width, 1, 1)...)
 		}
 	}
 	return lines
