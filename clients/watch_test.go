@@ -208,7 +208,7 @@ func TestWatchDescribesACorrectApplication(t *testing.T) {
 			g.Expect(w.says("services")).To(MatchRegexp(`stock: .*subscribes; 1 instance\npayments: .*subscribes; 0 instances$`))
 			g.Expect(w.says("configurations")).To(HaveSuffix("orders.yaml: reads, listens\nshared.yaml: reads, listens"))
 			g.Expect(w.says("not-found")).To(Equal(
-				"It did not find:\nthe configuration shared.yaml (the seed has it in group SHOP of namespace public)\ninstances of payments"))
+				"It did not find:\nthe configuration shared.yaml (the snapshot has it in group SHOP of namespace public)\ninstances of payments"))
 			g.Expect(w.says("rejected")).To(BeEmpty())
 			for _, fault := range c.faults {
 				g.Expect(w.says("fault-" + fault)).To(ContainSubstring(": survived. All was back"))

@@ -65,10 +65,7 @@ func (r serverRun[E]) setbacks(scenarios []Scenario[E]) (all []Setback) {
 	r.choosing.Lock()
 	defer r.choosing.Unlock()
 
-	r.mu.Lock()
-	log := r.log
-	r.mu.Unlock()
-
+	log := r.logSoFar()
 	b := r.evaluationOf(&log)
 	b.checks = r.Plan.Checks() // a diagnosis needs them to tell which errors a scenario provokes
 

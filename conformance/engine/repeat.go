@@ -33,6 +33,13 @@ func (r *run[E]) noteStall(s stall) {
 	r.stalls = append(r.stalls, s)
 }
 
+// logSoFar returns a copy that further events do not change.
+func (r *run[E]) logSoFar() reports.Log {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.log
+}
+
 // repeat records the scenarios once more whose results prove nothing. The checks with such results then read the new recording.
 func (r serverRun[E]) repeat(ctx context.Context) {
 	shared, alone, lanes := r.planRepetition(ctx)
@@ -63,10 +70,7 @@ func (r serverRun[E]) spoiledTwice() (scenarios []Scenario[E]) {
 	r.choosing.Lock()
 	defer r.choosing.Unlock()
 
-	r.mu.Lock()
-	log := r.log
-	r.mu.Unlock()
-
+	log := r.logSoFar()
 	b := r.evaluationOf(&log)
 	hasStalled := func(id string) bool { return b.stalled(id, stallsOfTool(&log)) }
 

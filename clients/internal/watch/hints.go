@@ -24,7 +24,7 @@ func (r *run) noteHints() {
 		if u.item.Kind == trace.Listener && u.item.Namespace == "" && r.keyOf(u.item).Namespace != r.servers[0].ConfigKey("").Namespace {
 			r.note(hintMark+u.item.String(), `it asks in "public", which servers before 3.0 keep apart from the default namespace`)
 		} else if place := elsewhere(r.Seed, u.item); place != "" {
-			r.note(hintMark+u.item.String(), "the seed has it in "+place)
+			r.note(hintMark+u.item.String(), "the snapshot has it in "+place)
 		} else if isDisabled(r.Seed, u.item) {
 			r.note(hintMark+u.item.String(), "its instances in the seed are disabled or unhealthy")
 		}
@@ -120,5 +120,5 @@ func unknownNamespace(data seed.Seed, id string) string {
 	if i := slices.IndexFunc(data.Namespaces, func(n seed.Namespace) bool { return n.Name == id }); i >= 0 {
 		return fmt.Sprintf("that is the name of the namespace %s, and clients need the id", data.Namespaces[i].ID)
 	}
-	return "the seed has no such namespace"
+	return "the snapshot has no such namespace"
 }

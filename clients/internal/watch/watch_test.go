@@ -64,7 +64,7 @@ func TestHintsFromTheSeed(t *testing.T) {
 		Configs:    []seed.Config{{Namespace: "7f3a", DataID: "app.yaml"}},
 	}
 	g.Expect(unknownNamespace(data, "prod")).To(ContainSubstring("the name of the namespace 7f3a"))
-	g.Expect(unknownNamespace(data, "test")).To(Equal("the seed has no such namespace"))
+	g.Expect(unknownNamespace(data, "test")).To(Equal("the snapshot has no such namespace"))
 	g.Expect(unknownNamespace(data, "7f3a") + unknownNamespace(data, "") + unknownNamespace(seed.Seed{}, "prod")).To(BeEmpty())
 
 	missing := trace.Item{Kind: trace.Listener, Namespace: "prod", Group: trace.DefaultGroup, Name: "app.yaml"}
