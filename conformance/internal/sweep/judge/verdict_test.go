@@ -118,7 +118,7 @@ func TestTheVerdictOfACheckOfTheSweep(t *testing.T) {
 		passes    = "^pass/: 1 cases$"
 		fails     = "^fail/" + reports.CaseDiffers + `: .*weight is "3".* \(1 of 1 requests differ\)`
 		known     = "^fail/" + reports.DiffersFromNacos
-		undecided = "^inconclusive/undecided: .* 1 of 1 cases"
+		undecided = "^inconclusive/undecided: .* 1 of 1 requests"
 	)
 
 	for name, row := range map[string]struct {
@@ -132,7 +132,7 @@ func TestTheVerdictOfACheckOfTheSweep(t *testing.T) {
 		"wrong twice":               {writeCase(), one("ww"), undecided},
 		"slow at last":              {writeCase(), one("wws"), undecided},
 		"no attempt":                {writeCase(), one(""), undecided},
-		"a lost write":              {writeCase(), one("wlr"), "^fail/" + reports.CaseDiffers + `: no read has shown the write.* \(1 of 1 cases`},
+		"a lost write":              {writeCase(), one("wlr"), "^fail/" + reports.CaseDiffers + `: no read has shown the write.* \(1 of 1 requests`},
 		"lost on a slow server":     {writeCase(), one("lr", slow), "^pass/" + PassedWhenRepeated},
 		"a case of another release": {writeCase(), slices.Concat(attemptEvents("one", "r"), attemptEvents("gone", "w"), []logged{planning(2)}), passes},
 
