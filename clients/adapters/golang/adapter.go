@@ -3,6 +3,9 @@
 //
 // clients/adapters/install copies this package and protocol.go of package adapter into a module that requires only the SDK. So the
 // package must use nothing else.
+//
+// The SDK 1.x is another module with nearly the same API. For it, install removes "/v2" from the imports of the copy, and sets the build
+// tag sdk1. So the module of nacos-tck does not require that SDK. What differs is in sdk1.go and sdk2.go.
 package golang
 
 import (
@@ -44,11 +47,10 @@ func Serve(in io.Reader, out io.Writer) error {
 }
 
 func hello() adapter.Hello {
-	capabilities := []adapter.Capability{
-		adapter.Naming, adapter.Config, adapter.GRPC, adapter.Batch, adapter.Persistent, adapter.Clusters, adapter.Selection,
-		adapter.Picking, adapter.EmptyProtection, adapter.DiskCache, adapter.CompareAndSwap, adapter.Snapshot, adapter.ConfigFailover,
-		adapter.AddressServer, adapter.Login, adapter.KeptArguments, adapter.AddressForms,
-	}
+	capabilities := append([]adapter.Capability{
+		adapter.Naming, adapter.Config, adapter.Persistent, adapter.Clusters, adapter.Selection, adapter.Picking, adapter.EmptyProtection,
+		adapter.DiskCache, adapter.Snapshot, adapter.AddressServer, adapter.Login, adapter.KeptArguments, adapter.AddressForms,
+	}, capabilitiesOfVersion...)
 	if _, err := processorTime(); err == nil {
 		capabilities = append(capabilities, adapter.ProcessorTime)
 	}

@@ -1,14 +1,9 @@
 package golang
 
 import (
-	"errors"
-	"os"
-	"path/filepath"
-
 	"github.com/nacos-group/nacos-sdk-go/v2/clients"
 	"github.com/nacos-group/nacos-sdk-go/v2/clients/config_client"
 	"github.com/nacos-group/nacos-sdk-go/v2/common/constant"
-	"github.com/nacos-group/nacos-sdk-go/v2/util"
 	"github.com/nacos-group/nacos-sdk-go/v2/vo"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
@@ -26,12 +21,12 @@ func newConfigClient(s *session, param vo.NacosClientParam) (client, error) {
 }
 
 func (f *configClient) do(c adapter.Command) (adapter.Message, error) {
-	param := vo.ConfigParam{DataId: c.DataID, Group: c.Group, Content: c.Content, Type: c.Type, CasMd5: c.CasMD5}
+	param := vo.ConfigParam{DataId: c.DataID, Group: c.Group}
 	switch c.Op {
 	case adapter.OpGet:
 		return f.get(c)
 	case adapter.OpPublish:
-		return written(f.sdk.PublishConfig(param))
+		return f.publish(c)
 	case adapter.OpRemove:
 		return written(f.sdk.DeleteConfig(param))
 	case adapter.OpListen:
@@ -39,28 +34,11 @@ func (f *configClient) do(c adapter.Command) (adapter.Message, error) {
 		return adapter.Message{}, f.sdk.ListenConfig(param)
 	case adapter.OpUnlisten:
 		return adapter.Message{}, f.sdk.CancelListenConfig(param)
-	case adapter.OpConfigFailover:
-		return adapter.Message{}, f.writeFailoverFile(c)
-	case adapter.OpClose:
-		f.sdk.CloseClient()
-		return adapter.Message{}, nil
 	}
-	return adapter.Message{}, errors.ErrUnsupported
+	return f.doSinceV2(c)
 }
 
 func (f *configClient) get(c adapter.Command) (adapter.Message, error) {
 	content, err := f.sdk.GetConfig(vo.ConfigParam{DataId: c.DataID, Group: c.Group})
 	return adapter.Message{Content: content}, err
-}
-
-func (f *configClient) writeFailoverFile(c adapter.Command) error {
-	folder := filepath.Join(f.settings.CacheDir, "config")
-	file := filepath.Join(folder, util.GetConfigCacheKey(c.DataID, c.Group, f.settings.NamespaceId)+"_failover")
-	if c.Content == "" {
-		return os.Remove(file)
-	}
-	if err := os.MkdirAll(folder, 0o755); err != nil {
-		return err
-	}
-	return os.WriteFile(file, []byte(c.Content), 0o644)
 }

@@ -1,7 +1,6 @@
 package golang
 
 import (
-	"errors"
 	"fmt"
 	"sync"
 
@@ -31,12 +30,6 @@ func (n *namingClient) do(c adapter.Command) (adapter.Message, error) {
 	switch c.Op {
 	case adapter.OpRegister:
 		return written(n.sdk.RegisterInstance(kept(n, c, registration(c, *c.Instance))))
-	case adapter.OpBatchRegister:
-		batch := vo.BatchRegisterInstanceParam{ServiceName: c.Service, GroupName: c.Group}
-		for _, i := range c.Instances {
-			batch.Instances = append(batch.Instances, registration(c, i))
-		}
-		return written(n.sdk.BatchRegisterInstance(kept(n, c, batch)))
 	case adapter.OpDeregister:
 		i := c.Instance
 		return written(n.sdk.DeregisterInstance(vo.DeregisterInstanceParam{
@@ -54,11 +47,8 @@ func (n *namingClient) do(c adapter.Command) (adapter.Message, error) {
 		return list(selected), err
 	case adapter.OpPick:
 		return n.pick(c)
-	case adapter.OpClose:
-		n.sdk.CloseClient()
-		return adapter.Message{}, nil
 	}
-	return adapter.Message{}, errors.ErrUnsupported
+	return n.doSinceV2(c)
 }
 
 // kept returns the parameter of an earlier command with the same name for its arguments, or else the new parameter.
@@ -73,11 +63,11 @@ func kept[T any](n *namingClient, c adapter.Command, param T) T {
 
 func (n *namingClient) subscribe(c adapter.Command) error {
 	param := &vo.SubscribeParam{ServiceName: c.Service, GroupName: c.Group, Clusters: c.Clusters}
-	param.SubscribeCallback = func(instances []model.Instance, err error) {
+	param.SubscribeCallback = func(instances []notifiedInstance, err error) {
 		if err != nil { // an application does not use the list then
 			return
 		}
-		n.session.notify(c, list(instances))
+		n.session.notify(c, n.event(c, instances))
 	}
 
 	param = kept(n, c, param)
