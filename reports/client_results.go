@@ -10,7 +10,7 @@ import (
 
 // ClientResult says what an official client can do on the server.
 type ClientResult struct {
-	// ID is java1, java2, go, python, node, rust or csharp.
+	// ID is java1, java2, go1, go, python, node, rust or csharp.
 	ID   string `json:"id"`
 	Name string `json:"name"`
 	// MissingTransport is set if the release line of the server lacks the transport of the client, and so does the server.
@@ -80,6 +80,7 @@ type clientRow struct {
 var clientRows = []clientRow{
 	{id: "java1", name: "Java 1.x", language: "Java", transport: TransportV1},
 	{id: "java2", name: "Java 2.x and later", language: "Java", transport: TransportGRPC, later: "java3"},
+	{id: "go1", name: "Go 1.x", language: "Go", transport: TransportV1},
 	{id: "go", name: "Go", transport: TransportGRPC},
 	{id: "python", name: "Python", transport: TransportGRPC},
 	{id: "node", name: "Node", transport: TransportV1},
@@ -93,7 +94,7 @@ const clientFromSource = "csharp"
 type clientTask struct{ id, title string }
 
 var clientTasks = []clientTask{
-	{"register", "register"},
+	{registerTask, "register"},
 	{"stay-alive", "stay alive"},
 	{"discover", "discover"},
 	{"subscribe", "subscribe"},
@@ -102,7 +103,10 @@ var clientTasks = []clientTask{
 	{loginTask, "log in"},
 }
 
-const loginTask = "log-in"
+const (
+	registerTask = "register"
+	loginTask    = "log-in"
+)
 
 // publishTask has checks, but no column: most applications only read configurations.
 const publishTask = "publish"
@@ -174,7 +178,11 @@ func (r *Run) clientResults() []ClientResult {
 		for _, task := range clientTasks {
 			result.Tasks = append(result.Tasks, r.taskResult(task.id, checks[taskOfClient{row.id, task.id}]))
 		}
-		results = append(results, result)
+
+		// A log has also the checks that were not selected. So a log without this check is older than the row, and its table stays as it was.
+		if result.isTested() || len(checks[taskOfClient{row.id, registerTask}]) > 0 {
+			results = append(results, result)
+		}
 	}
 
 	if !slices.ContainsFunc(results, ClientResult.isTested) {

@@ -81,43 +81,49 @@ func TestTableOfClients(t *testing.T) {
 		// want are lines of the console, with single spaces.
 		want []string
 	}{
-		{name: "all work", badge: "passed, 7 of 7 clients work", want: []string{"Clients that work: Java 1.x, Java 2.x and later, Go, Python, Node, Rust, C#."}},
+		{name: "all work", badge: "passed, 8 of 8 clients work", want: []string{"Clients that work: Java 1.x, Java 2.x and later, Go 1.x, Go, Python, Node, Rust, C#."}},
 		{
 			name:    "a line without v1, and no login",
-			results: map[string]Result{"java1-*": otherLine, "node-*": otherLine, "*-log-in": {Verdict: Inapplicable}},
+			results: map[string]Result{"java1-*": otherLine, "go1-*": otherLine, "node-*": otherLine, "*-log-in": {Verdict: Inapplicable}},
 			missing: []Transport{TransportV1},
-			badge:   "passed, 5 of 7 clients work",
+			badge:   "passed, 5 of 8 clients work",
 			want: []string{
 				"Clients that work: Java 2.x and later, Go, Python, Rust, C#. Clients that do not work, because the server lacks the",
-				"HTTP API v1: Java 1.x, Node. Not tested: log in.",
+				"HTTP API v1: Java 1.x, Go 1.x, Node. Not tested: log in.",
 			},
 		},
 		{
 			name:    "a plugin serves v1 on such a line",
-			results: map[string]Result{"java1-*": otherLine, "node-*": otherLine},
+			results: map[string]Result{"java1-*": otherLine, "go1-*": otherLine, "node-*": otherLine},
 			badge:   "passed, 5 of 5 tested clients work",
-			want:    []string{"Clients that work: Java 2.x and later, Go, Python, Rust, C#. Not tested: Java 1.x, Node."},
+			want:    []string{"Clients that work: Java 2.x and later, Go, Python, Rust, C#. Not tested: Java 1.x, Go 1.x, Node."},
 		},
 		{
 			name:    "a missing transport beside a failure",
-			results: map[string]Result{"java1-*": otherLine, "node-*": otherLine, "go-listen": failingWith("No event")},
+			results: map[string]Result{"java1-*": otherLine, "go1-*": otherLine, "node-*": otherLine, "go-listen": failingWith("No event")},
 			missing: []Transport{TransportV1},
-			badge:   "failed, 4 of 7 clients work",
-			want:    []string{"Clients that do not work, because the server lacks the HTTP API v1: Java 1.x, Node."},
+			badge:   "failed, 4 of 8 clients work",
+			want:    []string{"Clients that do not work, because the server lacks the HTTP API v1: Java 1.x, Go 1.x, Node."},
 		},
 		{
 			name: "only a client without its transport is selected",
 			results: map[string]Result{
 				"java1-*": otherLine, "node-*": unselected, "java2-*": unselected, "go-*": unselected, "python-*": unselected,
-				"rust-*": unselected, "csharp-*": unselected,
+				"go1-*": unselected, "rust-*": unselected, "csharp-*": unselected,
 			},
 			missing: []Transport{TransportV1},
-			want:    []string{"Clients that do not work, because the server lacks the HTTP API v1: Java 1.x. Not tested: Java 2.x and later, Go,"},
+			want:    []string{"Clients that do not work, because the server lacks the HTTP API v1: Java 1.x. Not tested: Java 2.x and later, Go 1.x,"},
 		},
 		{
 			name:    "the log is older than a further check",
 			results: map[string]Result{"go-listen-early": {Verdict: NotRun, Code: string(OutcomeNotRecorded)}},
+			badge:   "passed, 8 of 8 clients work",
+		},
+		{
+			name:    "the log is older than a row",
+			results: map[string]Result{"go1-*": {Verdict: NotRun, Code: string(OutcomeNotRecorded)}, "*-log-in": {Verdict: Inapplicable}},
 			badge:   "passed, 7 of 7 clients work",
+			want:    []string{"Clients that work: Java 1.x, Java 2.x and later, Go, Python, Node, Rust, C#. Not tested: log in."},
 		},
 		{
 			name:    "a further check is not decided",
@@ -127,7 +133,7 @@ func TestTableOfClients(t *testing.T) {
 		{
 			name:    "a further check breaks its cell",
 			results: map[string]Result{"java2-listen-early": failingWith("No event")},
-			badge:   "failed, 6 of 7 clients work",
+			badge:   "failed, 7 of 8 clients work",
 			want:    []string{"Java 2.x and later works works works works works finding 1 works"},
 		},
 		{
@@ -155,7 +161,7 @@ func TestTableOfClients(t *testing.T) {
 			name:    "a known failure still breaks the client",
 			results: map[string]Result{"go-listen": failingWith("No event")},
 			known:   officialClients + ".go-listen",
-			badge:   "passed, 6 of 7 clients work",
+			badge:   "passed, 7 of 8 clients work",
 			want:    []string{"Go works works works works works known 1 works", "Known 1: No event."},
 		},
 		{
@@ -238,7 +244,7 @@ func TestEveryReportHasTheTableOfClients(t *testing.T) {
 	}
 
 	want := TaskResult{Task: "listen", State: TaskBroken, Check: officialClients + ".go-listen", Finding: 1, Reason: "No <b>event</b>"}
-	if found := stored.Clients[2].task("listen"); !reflect.DeepEqual(found, want) {
+	if found := stored.Clients[3].task("listen"); !reflect.DeepEqual(found, want) {
 		t.Errorf("expected %+v, found %+v", want, found)
 	}
 

@@ -121,18 +121,20 @@ requirements:
       python-subscribe-early, python-subscribe-closed, python-read-config-early, python-listen-early,
       node-subscribe-early, node-read-config-early, node-listen-early,
       rust-discover-unsubscribed, rust-subscribe-early, rust-subscribe-closed, rust-listen-early,
-      csharp-discover-unsubscribed, csharp-subscribe-early, csharp-subscribe-closed, csharp-listen-early]
+      csharp-discover-unsubscribed, csharp-subscribe-early, csharp-subscribe-closed, csharp-listen-early,
+      go1-register, go1-stay-alive, go1-discover, go1-subscribe, go1-publish, go1-read-config, go1-listen, go1-log-in,
+      go1-subscribe-early, go1-read-config-early, go1-listen-early]
     sources:
       - recorded from nacos-client 1.4.8, nacos-naming 2.6.0 and nacos-sdk-python 0.1.16
       - the source of nacos-sdk-go 1.1.6 and 2.3, and of nacos-client 2.5.1
-      - recorded from nacos-client 2.5.1 and 3.2.1, nacos-sdk-go 2.3.5, nacos-sdk-python 3.2.0, nacos 2.6.3 for Node and nacos-sdk 0.8.3 for Rust
+      - recorded from nacos-client 2.5.1 and 3.2.1, nacos-sdk-go 1.1.6 and 2.3.5, nacos-sdk-python 3.2.0, nacos 2.6.3 for Node and nacos-sdk 0.8.3 for Rust
       - the source of these clients, and of nacos-sdk-csharp 1.3.10
     defects:
       - id: go-client-cannot-register
         severe: true
         versions: [1.4.4..1.4]
         effect: nacos-sdk-go 1.x cannot register instances, because it sends the parameters in the request body.
-        checks: [go-v1]
+        checks: [go-v1, go1-register, go1-stay-alive]
         sources: [measured on 1.4.8]
 
   - id: naming.compat.other-clients

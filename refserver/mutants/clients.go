@@ -8,7 +8,7 @@ import (
 
 // The official clients by their transport, and their tasks in naming.
 const (
-	clientsOverHTTP = "java1 node"
+	clientsOverHTTP = "java1 go1 node"
 	clientsOverGRPC = "java2 go python rust csharp"
 	allClients      = clientsOverHTTP + " " + clientsOverGRPC
 
@@ -47,27 +47,27 @@ func clientMutants() []Mutant {
 	return []Mutant{
 		mutant("compat.deregistration-misses", "A deregistration over v1 with a cluster removes another address, and one over gRPC another service.",
 			rewriting(
-				inRequest(`^DELETE \S*/v1/ns/instance\?.*clusterName=DEFAULT&ip=.*&ephemeral=true`, `\bip=127\.`, "ip=10."),
+				inRequest(`^DELETE \S*/v1/ns/instance\?.*clusterName=DEFAULT&ip=(.*&ephemeral=true|[\d.]+\s)`, `\bip=127\.`, "ip=10."),
 				inRequest(`"deregisterInstance".*"b c"|"deregisterInstance".*"metadata": ?(null|\{\})`, `tck-client-`, "tck-other-"))).
 			mustFail("wrong-body", tasksOf(allClients, "register")).
 			mayFail(tasksOf(allClients, "subscribe"), "official-clients.{java-v1,node-v1,java-grpc,go-grpc}"),
 		mutant("compat.beats-miss", "A heartbeat over v1 renews another address.",
-			rewriting(inRequest(`^PUT \S*/v1/ns/instance/beat`, `(\bip=|%22ip%22%3A%22)127\.`, "${1}10."), inResponse(`/beat`, `20404`, "10200"))).
+			rewriting(inRequest(`^PUT \S*/v1/ns/instance/beat`, `(\bip=|%22ip%22%3A%22|"ip":")127\.`, "${1}10."), inResponse(`/beat`, `20404`, "10200"))).
 			mustFail("gone", tasksOf(clientsOverHTTP, "stay-alive")).
-			mayFail("official-clients.{java-v1,node-v1}"),
+			mayFail("official-clients.{java-v1,node-v1,go-v1}"),
 		mutant("compat.health-checks-fail", "A health check is answered with a failure.",
 			rewriting(inResponse(`^HealthCheckRequest`, `"resultCode":200,"errorCode":0(.*)"success":true`, refusal))).
 			mustFail("wrong-code", tasksOf("java2 go python csharp", "stay-alive")),
 		mutant("compat.enabled-left-out", "Lists over v1 leave out that an instance is enabled.",
 			rewriting(inResponse(lists, `"enabled":true,`, ""))).
-			mustFail("missing", tasksOf("node", "discover subscribe subscribe-early")),
+			mustFail("missing", tasksOf("go1 node", "discover subscribe subscribe-early")),
 		mutant("compat.discovered-metadata-changed", "The lists that clients get have other metadata.",
 			rewriting(inResponse(lists+"|"+subscriptions, `"a":"b c"`, `"a":"b+c"`))).
 			mustFail("wrong-body", tasksOf(allClients, "discover")).
 			mayFail("official-clients.{java-v1,node-v1,python-v1,go-v1}"),
 		mutant("compat.name-without-group", "The name in a list over v1 lacks the group.",
 			rewriting(inResponse(lists, `"name":"[^"@]*@@`, `"name":"`))).
-			mustFail("wrong-body", tasksOf(clientsOverHTTP, "subscribe subscribe-early"), tasksOf("node", "discover")),
+			mustFail("wrong-body", tasksOf(clientsOverHTTP, "subscribe subscribe-early"), tasksOf("go1 node", "discover")),
 		mutant("compat.pushed-name-with-group", "The name in a list over gRPC has the group.",
 			overGRPC(`"name":"tck-client`, `"name":"DEFAULT_GROUP@@tck-client`)).
 			mustFail("wrong-body", tasksOf("java2 go python csharp", subscriptionsOverGRPC)),
@@ -95,7 +95,7 @@ func clientMutants() []Mutant {
 			mustFail("missing", tasksOf("rust csharp", "discover-unsubscribed")),
 		mutant("compat.missing-config-is-server-error", "The read of a missing configuration gets the code or the status 500.",
 			rewriting(inResponse(configReads, `"errorCode":300`, `"errorCode":500`), inResponse(configReads, `^(HTTP/1.1) 404`, "${1} 500"))).
-			mustFail("wrong-body", tasksOf("go python node", "read-config-early")),
+			mustFail("wrong-body", tasksOf("go1 go python node", "read-config-early")),
 		mutant("compat.early-listeners-ignored", "A listener without a checksum listens to another group.",
 			rewriting(
 				inRequest(configListeners, `%02%01`, "-other%02%01"),
@@ -104,6 +104,9 @@ func clientMutants() []Mutant {
 		mutant("compat.null-addition-rejected", "A publication with null in additionMap is rejected.",
 			rewriting(inRequest(`"additionMap":\{"tag":null`, `"content":"\w+"`, `"content":""`))).
 			mustFail("wrong-code", tasksOf("csharp", "publish")),
+		mutant("compat.publication-answered-ok", "A publication over v1 is answered with ok in place of true.",
+			rewriting(inResponse(`(?s)^POST \S*/v1/cs/configs\s.*\bcontent=first\b`, `true$`, "ok"))).
+			mustFail("wrong-body", tasksOf("go1", "publish")),
 		mutant("compat.served-content-changed", "A configuration is served with other content.",
 			rewriting(inResponse(configReads, `\bfirst\b`, "other"))).
 			mustFail("missing", tasksOf(allClients+" java3", "publish read-config listen")),
@@ -120,7 +123,7 @@ func clientMutants() []Mutant {
 			mustFail("wrong-body", tasksOf("java1 java2 go rust csharp", "listen listen-early")),
 		mutant("compat.token-life-left-out", "The answer to a login lacks tokenTtl.",
 			rewriting(inResponse(`^POST \S*/login\?|^POST \S*/users/login`, `"tokenTtl"`, `"expires"`))).
-			mustFail("missing", tasksOf("java2 java3 go rust csharp", "log-in")),
+			mustFail("missing", tasksOf("java2 java3 go1 go rust csharp", "log-in")),
 		mutant("compat.password-in-query-ignored", "A password in the query of a request is ignored.",
 			rewriting(inRequest(``, `(?m)^((?:GET|POST) \S*&)password=`, "${1}ignored="))).
 			mustFail("wrong-status", tasksOf("python rust node", "log-in")),

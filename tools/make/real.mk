@@ -42,8 +42,8 @@ client-results: build ## Test the official SDKs, and write docs/results/clients.
 	done
 	$(GO) run ./clients/adapters/results docs/results/clients.md clients/adapters/expectations $(SDKS:%=results/clients/%)
 
-# The newest SDKs, and those that Dubbo (Java 2.5.1, Go 2.3.5), Spring Cloud Alibaba (Java 3.1.1) and Kratos (Go 2.3.5) pin.
-MEASURED_SDKS ?= java-1.4.8 java-2.5.1 java-3.1.1 java-3.2.1 golang-2.3.5 golang-2.3.6 python-3.2.0 node-2.6.3 rust-0.8.3
+# The newest SDKs, and those that Dubbo (Java 2.5.1, Go 2.3.5), Spring Cloud Alibaba (Java 3.1.1) and Kratos (Go 1.0.9, 1.1.6 and 2.3.5) pin.
+MEASURED_SDKS ?= java-1.4.8 java-2.5.1 java-3.1.1 java-3.2.1 golang-1.0.9 golang-1.1.6 golang-2.3.5 golang-2.3.6 python-3.2.0 node-2.6.3 rust-0.8.3
 ADAPTER_FOLDERS = $$(for sdk in $(MEASURED_SDKS); do dirname "$$(clients/adapters/install $${sdk%%-*} $${sdk\#*-})"; done)
 .PHONY: client-tolerance
 client-tolerance: ## Measure which changes of messages break the official SDKs, for the table of clients: MEASURED_SDKS (25 minutes)

@@ -4,6 +4,79 @@
 # null, text, quoted ("8080"), integer, fraction (8080.0), exponent (8.08e+03), boolean and collection ({}, or [] for an object).
 # The forms in "breaks" have kept the application from its task twice. It has worked with all forms that are not listed.
 - language: golang
+  versions: [1.0.9, 1.1.6]
+  messages:
+    discovery:
+      allIPs: {sent: boolean}
+      cacheMillis: {sent: integer, breaks: [text, boolean, collection, quoted, fraction, exponent]}
+      checksum: {sent: text, breaks: [integer, boolean, collection]}
+      clusters: {sent: text, breaks: [integer, boolean, collection]}
+      groupName: {sent: text}
+      hosts: {sent: array, breaks: [absent, "null", text, integer, boolean, collection]}
+      hosts.clusterName: {sent: text, breaks: [integer, boolean, collection]}
+      hosts.enabled: {sent: boolean, breaks: [absent, "null", text, integer, collection, quoted]}
+      hosts.ephemeral: {sent: boolean, breaks: [text, integer, collection, quoted]}
+      hosts.healthy: {sent: boolean, breaks: [absent, "null", text, integer, collection, quoted]}
+      hosts.instanceHeartBeatInterval: {sent: integer}
+      hosts.instanceHeartBeatTimeOut: {sent: integer}
+      hosts.instanceId: {sent: text, breaks: [integer, boolean, collection]}
+      hosts.ip: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      hosts.ipDeleteTimeout: {sent: integer}
+      hosts.metadata: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      hosts.port: {sent: integer, breaks: [absent, "null", text, boolean, collection, quoted, fraction, exponent]}
+      hosts.serviceName: {sent: text, breaks: [integer, boolean, collection]}
+      hosts.weight: {sent: fraction, breaks: [absent, "null", text, boolean, collection, quoted]}
+      lastRefTime: {sent: integer, breaks: [text, boolean, collection, quoted, fraction, exponent]}
+      name: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      reachProtectionThreshold: {sent: boolean}
+      valid: {sent: boolean}
+    keep-alive:
+      clientBeatInterval: {sent: integer}
+      code: {sent: integer}
+      lightBeatEnabled: {sent: boolean}
+    list of a subscriber:
+      allIPs: {sent: boolean}
+      cacheMillis: {sent: integer, breaks: [text, boolean, collection, quoted, fraction, exponent]}
+      checksum: {sent: text, breaks: [integer, boolean, collection]}
+      clusters: {sent: text, breaks: [integer, boolean, collection]}
+      groupName: {sent: text}
+      hosts: {sent: array, breaks: [absent, "null", text, integer, boolean, collection]}
+      hosts.clusterName: {sent: text, breaks: [integer, boolean, collection]}
+      hosts.enabled: {sent: boolean, breaks: [absent, "null", text, integer, collection, quoted]}
+      hosts.ephemeral: {sent: boolean, breaks: [text, integer, collection, quoted]}
+      hosts.healthy: {sent: boolean, breaks: [absent, "null", text, integer, collection, quoted]}
+      hosts.instanceHeartBeatInterval: {sent: integer}
+      hosts.instanceHeartBeatTimeOut: {sent: integer}
+      hosts.instanceId: {sent: text, breaks: [integer, boolean, collection]}
+      hosts.ip: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      hosts.ipDeleteTimeout: {sent: integer}
+      hosts.metadata: {sent: object, breaks: [absent, "null", text, integer, boolean, collection]}
+      hosts.port: {sent: integer, breaks: [absent, "null", text, boolean, collection, quoted, fraction, exponent]}
+      hosts.serviceName: {sent: text, breaks: [integer, boolean, collection]}
+      hosts.weight: {sent: fraction, breaks: [absent, "null", text, boolean, collection, quoted]}
+      lastRefTime: {sent: integer, breaks: [text, boolean, collection, quoted, fraction, exponent]}
+      name: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      reachProtectionThreshold: {sent: boolean}
+      valid: {sent: boolean}
+    login:
+      accessToken: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      globalAdmin: {sent: boolean}
+      tokenTtl: {sent: integer, breaks: [absent, "null", text, boolean, collection, quoted]}
+      username: {sent: text}
+    missing configuration:
+      (status): {sent: integer, value: "404", values: ["200", "400", "403", "503", "500"], breaks: [=200, =400, =403, =503, =500]}
+    subscription without instances:
+      allIPs: {sent: boolean}
+      cacheMillis: {sent: integer, breaks: [text, boolean, collection, quoted, fraction, exponent]}
+      checksum: {sent: text, breaks: [integer, boolean, collection]}
+      clusters: {sent: text, breaks: [integer, boolean, collection]}
+      groupName: {sent: text}
+      hosts: {sent: array, breaks: [text, integer, boolean, collection]}
+      lastRefTime: {sent: integer, breaks: [text, boolean, collection, quoted, fraction, exponent]}
+      name: {sent: text, breaks: [absent, "null", integer, boolean, collection]}
+      reachProtectionThreshold: {sent: boolean}
+      valid: {sent: boolean}
+- language: golang
   versions: [2.3.5]
   messages:
     configuration:

@@ -30,12 +30,16 @@ type cell struct{ client, column string }
 
 // row returns the id of the row that stands for the SDK.
 func (s *sdk) row() string {
+	isFirstMajor := strings.HasPrefix(s.version, "1.")
+
 	switch {
+	case s.language == "golang" && isFirstMajor:
+		return "go1"
 	case s.language == "golang":
 		return "go"
 	case s.language != "java":
 		return s.language
-	case strings.HasPrefix(s.version, "1."):
+	case isFirstMajor:
 		return "java1"
 	}
 	return "java2"

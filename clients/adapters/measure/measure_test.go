@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"reflect"
+	"slices"
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/clients/adapters/golang"
@@ -27,7 +28,9 @@ func TestStoredResultIsRepeated(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	stored := tolerated.Measured()[0].Messages[m.name][path]
+	isBuiltIn := func(r tolerated.SDK) bool { return r.Language == s.language && slices.Contains(r.Versions, s.version) }
+	all := tolerated.Measured()
+	stored := all[slices.IndexFunc(all, isBuiltIn)].Messages[m.name][path]
 	if found := results.Messages[m.name][path]; len(found.Breaks) == 0 || !reflect.DeepEqual(found, stored) {
 		t.Errorf("expected %+v, found %+v", stored, found)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/match"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/suites"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/suites/internal/official"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -140,8 +141,14 @@ func usesAccount(c official.Client) (finders []official.Finder) {
 		return c.AcceptList(a)
 	}
 
+	// The clients share a scenario, so the log of an earlier release has that scenario without the clients that were added later.
+	isRecorded := func(h engine.History) *match.Fault {
+		suites.RequireRecorded(h, c.ID+".login")
+		return nil
+	}
+
 	if len(c.Logins) > 0 {
-		finders = append(finders, official.InLast(c.ID+".login", logsIn))
+		finders = append(finders, isRecorded, official.InLast(c.ID+".login", logsIn))
 	}
 	finders = append(finders,
 		c.Connects(c.ID, c.ID+"-config"),

@@ -50,6 +50,9 @@ func (c Client) accept(a api.Answer, payloadType string, messages ...tolerated.M
 	if c.isRefusal(a) {
 		return &match.Fault{Kind: reports.Refused}
 	}
+	if c.needsTrue && payloadType == Published && !strings.EqualFold(strings.Trim(a.Body, " "), "true") {
+		return unusable("Answers to publications have another body than `true`")
+	}
 	if c.API != api.GRPC {
 		return c.sdk.judge(a, messages...)
 	}

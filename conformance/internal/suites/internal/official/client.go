@@ -103,6 +103,8 @@ type reading struct {
 
 	// needsOutcome is true if it needs `success` or `resultCode`, except in the answer to a server check. Each alone is enough.
 	needsOutcome bool
+	// needsTrue is true if it takes a publication over HTTP for failed unless the body of the answer is `true`.
+	needsTrue bool
 	// checksAllTypes is true if it also checks the payload type of answers from which it takes no data.
 	checksAllTypes bool
 	// ignoresTenant is true if it finds a changed configuration by data id and group alone.

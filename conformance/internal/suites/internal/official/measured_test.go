@@ -250,6 +250,8 @@ func TestFaultsBetweenTheTrials(t *testing.T) {
 		"disabled as a text":            {discovers("", `"enabled":"false",`), true},
 		"a weight as a text":            {discovers("", `"weight":"1.0",`), false},
 		"no weight as a text":           {discovers("", `"weight":"0.0",`), true},
+		"a publication with a capital":  {go1.Accept(api.Answer{Status: http.StatusOK, Body: "True"}, Published), false},
+		"a publication with a word":     {go1.Accept(api.Answer{Status: http.StatusOK, Body: "ok"}, Published), true},
 		"a refused health check in Go":  {golang.Accept(refusedCheck, HealthChecked), true},
 		"that refusal, unread, in Rust": {rust.Accept(refusedCheck, HealthChecked), false},
 	} {

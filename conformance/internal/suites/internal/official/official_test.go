@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"net/url"
 	"reflect"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -35,6 +36,8 @@ func TestRequestsAreWellFormed(t *testing.T) {
 	}
 }
 
+var placeholder = regexp.MustCompile(`\{\w+\}`)
+
 func isWellFormed(c Client, request string) bool {
 	if c.API == api.GRPC {
 		_, body, _ := strings.Cut(request, " ")
@@ -44,7 +47,7 @@ func isWellFormed(c Client, request string) bool {
 	r := OverHTTP(request, nil)
 	_, query, _ := strings.Cut(r.Path, "?")
 	_, err := url.ParseQuery(query + "&" + r.Body)
-	return err == nil && strings.HasPrefix(r.Path, "/v1/") && !strings.Contains(request, "{")
+	return err == nil && strings.HasPrefix(r.Path, "/v1/") && !placeholder.MatchString(request)
 }
 
 // TestWhichClientsCanRead changes one thing at a time in the answers of Nacos. The reference server cannot send most of these answers.

@@ -9,7 +9,7 @@ import (
 
 // Clients were recorded with a proxy, apart from the client for C#, whose requests follow its source. The rules for values are from their
 // sources. Three things differ from the recordings: requests accept no compression, lists name no UDP port, and ids and times are fixed.
-var Clients = []Client{java1, java2, golang, python, node, rust, csharp}
+var Clients = []Client{java1, java2, go1, golang, python, node, rust, csharp}
 
 // Java3 is the Java client since 3.0. It differs from that of 2.x in its tenant, its abilities and its login.
 var Java3 = func() Client {
@@ -133,6 +133,48 @@ func javaOverGRPC(version, tenant, abilities string) Client {
 	}
 }
 
+const go1List = "GET /v1/ns/instance/list?serviceName={group}@@{service}&app=&clusters=&healthyOnly=false&clientIP=127.0.0.1" +
+	"&namespaceId=&udpPort=0"
+
+var go1Headers = map[string]string{
+	"User-Agent": "Nacos-Go-Client:v1.1.6", "Client-Version": "Nacos-Go-Client:v1.1.6", "Request-Module": "Naming",
+	"Content-Type": formType + ";charset=utf-8", "RequestId": "1e77177e-2c4c-4a88-a454-118bad48e0d7",
+}
+
+// go1 escapes only the bodies of POST. Its other parameters come in a random order.
+//
+// Source of what it reads: host_reactor.go, subscribe_callback.go, naming_proxy.go, config_client.go, config_proxy.go, security_proxy.go.
+var go1 = Client{
+	ID: "go1", Name: "nacos-sdk-go 1.1.6", API: api.V1,
+	Naming: Module{Headers: go1Headers},
+	Config: Module{Headers: merged(go1Headers, map[string]string{
+		"exConfigInfo": "true", "Timestamp": "1799442255237", "Spas-AccessKey": "", "Spas-Signature": "zIld9QtC74KBeSA6M4OCaKg5Kn0=",
+	})},
+	Requests: Requests{
+		Register: "POST /v1/ns/instance app=&clusterName=DEFAULT&enable=true&ephemeral=true&groupName={group}&healthy=true&ip={ip}" +
+			"&metadata=%7B%22a%22%3A%22b+c%22%7D&namespaceId=&port={port}&serviceName={group}%40%40{service}&weight=1",
+		Deregister: "DELETE /v1/ns/instance?port={port}&ephemeral=true&namespaceId=&serviceName={group}@@{service}&clusterName=DEFAULT&ip={ip}",
+		Beat: `PUT /v1/ns/instance/beat serviceName={group}@@{service}&beat={"ip":"{ip}","port":{port},"weight":1,` +
+			`"serviceName":"{group}@@{service}","cluster":"DEFAULT","metadata":{"a":"b c"},"scheduled":false}`,
+		Discover:  go1List,
+		Subscribe: go1List,
+
+		Publish: "POST /v1/cs/configs content={content}&dataId={dataId}&group={group}",
+		Read:    "GET /v1/cs/configs?dataId={dataId}&group={group}",
+		Listen:  "POST /v1/cs/configs/listener Listening-Configs={dataId}%02{group}%02{md5}%01",
+
+		Logins: goLogins, LoginHeaders: goLoginHeaders, Credentials: "accessToken={token}",
+	},
+	NeedsNotFound: true,
+	sdk:           sdk{language: "golang", major: "1."},
+	reading:       reading{discoveredBy: groupInName, notifiedBy: groupInName, ignoresTenant: true, needsTrue: true},
+}
+
+var (
+	goLogins       = []string{"POST /v1/auth/users/login password={password}&username={user}"}
+	goLoginHeaders = map[string]string{"Content-Type": formType, "User-Agent": "Go-http-client/1.1"}
+)
+
 const (
 	goService   = `{"requestId":"","namespace":"public","serviceName":"{service}","groupName":"{group}","module":"naming",`
 	goSubscribe = "SubscribeServiceRequest " + goService + `"subscribe":true,"clusters":""}`
@@ -166,11 +208,10 @@ var golang = Client{
 		Listen: `ConfigBatchListenRequest {"requestId":"","group":"","dataId":"","tenant":"","module":"config","listen":true,` +
 			`"configListenContexts":[{"group":"{group}","md5":"{md5}","dataId":"{dataId}","tenant":""}]}`,
 
-		Logins:       []string{"POST /v1/auth/users/login password={password}&username={user}"},
-		LoginHeaders: map[string]string{"Content-Type": formType, "User-Agent": "Go-http-client/1.1"},
+		Logins: goLogins, LoginHeaders: goLoginHeaders,
 	},
 	NeedsNotFound: true,
-	sdk:           sdk{language: "golang"},
+	sdk:           sdk{language: "golang", major: "2."},
 	reading:       reading{notifiedBy: groupApart, order: increasing, needsOutcome: true},
 }
 
