@@ -58,6 +58,9 @@ func clientMutants() []Mutant {
 		mutant("compat.health-checks-fail", "A health check is answered with a failure.",
 			rewriting(inResponse(`^HealthCheckRequest`, `"resultCode":200,"errorCode":0(.*)"success":true`, refusal))).
 			mustFail("wrong-code", tasksOf("java2 go python csharp", "stay-alive")),
+		mutant("compat.null-in-health-check-refused", "A health check with null in requestId cannot be parsed.",
+			rewriting(inRequest(`^HealthCheckRequest`, `"requestId":null`, `"requestId":`))).
+			mustFail("wrong-code", tasksOf("rust csharp", "stay-alive")),
 		mutant("compat.enabled-left-out", "Lists over v1 leave out that an instance is enabled.",
 			rewriting(inResponse(lists, `"enabled":true,`, ""))).
 			mustFail("missing", tasksOf("go1 node", "discover subscribe subscribe-early")),
@@ -124,6 +127,9 @@ func clientMutants() []Mutant {
 		mutant("compat.token-life-left-out", "The answer to a login lacks tokenTtl.",
 			rewriting(inResponse(`^POST \S*/login\?|^POST \S*/users/login`, `"tokenTtl"`, `"expires"`))).
 			mustFail("missing", tasksOf("java2 java3 go1 go rust csharp", "log-in")),
+		mutant("compat.token-is-object", "The answer to a login with the user in the query has the token inside an object.",
+			rewriting(inResponse(`^POST \S*/users/login\?username=[^&\s]*\s`, `"accessToken":("[^"]*")`, `"accessToken":{"value":${1}}`))).
+			mustFail("missing", tasksOf("java1 java2 java3", "log-in")),
 		mutant("compat.password-in-query-ignored", "A password in the query of a request is ignored.",
 			rewriting(inRequest(``, `(?m)^((?:GET|POST) \S*&)password=`, "${1}ignored="))).
 			mustFail("wrong-status", tasksOf("python rust node", "log-in")),
