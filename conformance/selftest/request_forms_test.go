@@ -330,7 +330,7 @@ func TestARunningBuildGetsTheMovesOfABaselineOnlyIfItNeedsThem(t *testing.T) {
 			o.Source = fixtures.NewRemote(target)
 			o.Header.Line = line
 			o.Options = engine.Options{Select: afterSetUps[:1], Tiers: usualTiers}
-			exit = int(decision.Assemble(record(t, o)).Exit)
+			exit = decision.Assemble(record(t, o)).Exit
 			moved = count.Load()
 		})
 		return exit, moved

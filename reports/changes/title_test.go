@@ -30,7 +30,7 @@ func TestTheTitleOfOneDifference(t *testing.T) {
 		"Get returns another value of a":                 changed("Get", "Get", "a", "1", "null"),
 		"Get returns other data":                         changed("Get", "Get", "data", "1", "2"),
 		"Get (type=one) returns another value of a":      edited(value, oneUse),
-		"Get answers 2 in the set-up of other requests":     edited(value, oneUse, blocked, func(d *Difference) { d.Answer.After.Class = AnswerRefusal }),
+		"Get answers 2 in the set-up of other requests":  edited(value, oneUse, blocked, func(d *Difference) { d.Answer.After.Class = AnswerRefusal }),
 		"Put now gets the data of its set-up":            edited(status("Put", 404, 200), blocked),
 		"Put answers 400 instead of 200":                 edited(status("Put", 200, 400), withTexts("", "invalid")),
 		"Put answers 400 instead of 200 (`not a draft`)": status("Put", 200, 400),
