@@ -81,14 +81,14 @@ func TestTableOfClients(t *testing.T) {
 		// want are lines of the console, with single spaces.
 		want []string
 	}{
-		{name: "all work", badge: "passed, 8 of 8 clients work", want: []string{"Clients that work: Java 1.x, Java 2.x and later, Go 1.x, Go, Python, Node, Rust, C#."}},
+		{name: "all work", badge: "passed, 8 of 8 clients work", want: []string{"Clients that work: Java 1.x, Java 2.x and later, Go 1.x, Go, Python, Node, Rust, C# (by its source)."}},
 		{
 			name:    "a line without v1, and no login",
 			results: map[string]Result{"java1-*": otherLine, "go1-*": otherLine, "node-*": otherLine, "*-log-in": {Verdict: Inapplicable}},
 			missing: []Transport{TransportV1},
 			badge:   "passed, 5 of 8 clients work",
 			want: []string{
-				"Clients that work: Java 2.x and later, Go, Python, Rust, C#. Clients that do not work, because the server lacks the",
+				"Clients that work: Java 2.x and later, Go, Python, Rust, C# (by its source). Clients that do not work, because the server lacks the",
 				"HTTP API v1: Java 1.x, Go 1.x, Node. Not tested: log in.",
 			},
 		},
@@ -96,7 +96,7 @@ func TestTableOfClients(t *testing.T) {
 			name:    "a plugin serves v1 on such a line",
 			results: map[string]Result{"java1-*": otherLine, "go1-*": otherLine, "node-*": otherLine},
 			badge:   "passed, 5 of 5 tested clients work",
-			want:    []string{"Clients that work: Java 2.x and later, Go, Python, Rust, C#. Not tested: Java 1.x, Go 1.x, Node."},
+			want:    []string{"Clients that work: Java 2.x and later, Go, Python, Rust, C# (by its source). Not tested: Java 1.x, Go 1.x, Node."},
 		},
 		{
 			name:    "a missing transport beside a failure",
@@ -123,7 +123,7 @@ func TestTableOfClients(t *testing.T) {
 			name:    "the log is older than a row",
 			results: map[string]Result{"go1-*": {Verdict: NotRun, Code: string(OutcomeNotRecorded)}, "*-log-in": {Verdict: Inapplicable}},
 			badge:   "passed, 7 of 7 clients work",
-			want:    []string{"Clients that work: Java 1.x, Java 2.x and later, Go, Python, Node, Rust, C#. Not tested: log in."},
+			want:    []string{"Clients that work: Java 1.x, Java 2.x and later, Go, Python, Node, Rust, C# (by its source). Not tested: log in."},
 		},
 		{
 			name:    "a further check is not decided",

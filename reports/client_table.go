@@ -25,6 +25,8 @@ type clientTable struct {
 type clientLine struct {
 	Name  string
 	Cells []clientCell
+	// isFromSource is true for a client whose tolerance was not measured.
+	isFromSource bool
 }
 
 type clientCell struct {
@@ -57,7 +59,7 @@ func (r *Run) clientTable() *clientTable {
 			continue
 		}
 
-		line := clientLine{Name: c.Name}
+		line := clientLine{Name: c.Name, isFromSource: c.ID == clientFromSource}
 		for _, task := range clientTasks {
 			line.Cells = append(line.Cells, cellOf(c.task(task.id), &expected))
 		}
@@ -188,7 +190,11 @@ func (t *clientTable) summarize(lacking, untestedClients []string) {
 
 	var names, untestedTasks []string
 	for _, row := range t.Rows {
-		names = append(names, row.Name)
+		name := row.Name
+		if row.isFromSource {
+			name += " (by its source)"
+		}
+		names = append(names, name)
 	}
 
 	for i, title := range t.Columns {
