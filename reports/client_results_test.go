@@ -88,8 +88,8 @@ func TestTableOfClients(t *testing.T) {
 			missing: []Transport{TransportV1},
 			badge:   "passed, 5 of 8 clients work",
 			want: []string{
-				"Clients that work: Java 2.x and later, Go, Python, Rust, C# (by its source). Clients that do not work, because the server lacks the",
-				"HTTP API v1: Java 1.x, Go 1.x, Node. Not tested: log in.",
+				"Clients that work: Java 2.x and later, Go, Python, Rust, C# (by its source). Clients that do not work, because the",
+				"server lacks the HTTP API v1: Java 1.x, Go 1.x, Node. Not tested: log in.",
 			},
 		},
 		{
