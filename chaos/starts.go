@@ -18,14 +18,18 @@ const (
 	deadlocked = "deadlock"
 )
 
-// threadDumpPeriod is how often a node that does not answer is examined for a deadlock. Most nodes start sooner, and get no dump.
-const threadDumpPeriod = 30 * time.Second
+// A node that does not answer is examined for a deadlock with a thread dump. Most nodes start before the first one.
+const (
+	firstThreadDump  = 20 * time.Second
+	threadDumpPeriod = 10 * time.Second
+)
 
 // awaitNodes waits until all nodes answer, and returns those that had a deadlock. The invariants report both kinds of failure.
 func (r *runner) awaitNodes(ctx context.Context) (withDeadlock []int) {
-	deadline := time.Now().Add(r.Wait)
+	began := time.Now()
+	deadline := began.Add(r.Wait)
 	for node := range r.size() {
-		why := r.awaitNode(ctx, node, deadline)
+		why := r.awaitNode(ctx, node, began, deadline)
 		if why == deadlocked {
 			withDeadlock = append(withDeadlock, node)
 		}
@@ -33,7 +37,7 @@ func (r *runner) awaitNodes(ctx context.Context) (withDeadlock []int) {
 		if note := r.reasonToStartAgain(node, why); note != "" {
 			r.startAgain(ctx, node, note)
 			deadline = time.Now().Add(r.Wait)
-			why = r.awaitNode(ctx, node, deadline)
+			why = r.awaitNode(ctx, node, time.Now(), deadline)
 		}
 
 		if why != "" {
@@ -91,8 +95,8 @@ func (r *runner) giveUp(node int, why string) {
 }
 
 // awaitNode returns why a node will not answer. It returns "" if the node answers, or if ctx ends.
-func (r *runner) awaitNode(ctx context.Context, node int, deadline time.Time) string {
-	nextDump := time.Now().Add(threadDumpPeriod)
+func (r *runner) awaitNode(ctx context.Context, node int, started, deadline time.Time) string {
+	nextDump := started.Add(firstThreadDump)
 
 	for tries := 0; !r.workload.Answers(ctx, node) && workload.Sleep(ctx, DefaultPeriod); tries++ {
 		if tries == 4 {
