@@ -19,12 +19,36 @@ import (
 // MostStarts is how often a cluster is started for one scenario, if its starts fail.
 const MostStarts = 3
 
-// record runs a scenario, and replaces a cluster that fails before the first fault.
+// record runs a scenario, and runs it once more alone if an overloaded machine has spoiled it.
 func (o Options) record(ctx context.Context, s scenario.Scenario, rec *engine.Recorder) error {
 	o.clusters.waiting.Add(-1)
 
+	leave := o.clusters.enter(ctx, besideOthers)
+	undecided, err := o.recordOnce(ctx, s, rec, s.Name)
+	leave()
+
+	mayRepeat := o.clusters.canReplace() && o.Budget == 0 && !isUpgrade(s) && ctx.Err() == nil
+	if undecided == "" || !mayRepeat || o.clusters.repeated.Add(1) > mostRepeated {
+		return err
+	}
+
+	if o.Notify != nil {
+		o.Notify(s.Name + ": the test machine was overloaded, so this scenario will run once more, alone")
+	}
+	defer o.clusters.enter(ctx, alone)()
+	if ctx.Err() != nil {
+		return err
+	}
+
+	rec.Fact(history.EventRepeated, undecided)
+	_, err = o.recordOnce(ctx, s, rec, s.Name+".alone")
+	return err
+}
+
+// recordOnce replaces a cluster that fails before the first fault. It returns what an overloaded machine has left undecided.
+func (o Options) recordOnce(ctx context.Context, s scenario.Scenario, rec *engine.Recorder, firstName string) (undecided string, _ error) {
 	for start := 1; ; start++ {
-		name := s.Name
+		name := firstName
 		if start > 1 {
 			name = fmt.Sprint(name, ".", start)
 		}
@@ -35,16 +59,19 @@ func (o Options) record(ctx context.Context, s scenario.Scenario, rec *engine.Re
 		r.Period = cmp.Or(o.Period, DefaultPeriod)
 		err := r.runOnCluster(ctx, name)
 		if r.notPrepared == nil || ctx.Err() != nil {
-			return err
+			if len(r.crashes) > 0 { // no overload explains a crash
+				return "", err
+			}
+			return r.undecided, err
 		}
 
 		reason := strings.Join(append([]string{r.notPrepared.Error()}, r.crashes...), "\n")
 		switch {
 		case invariant.Overload(&history.History{Lateness: r.lateness}) != "":
 			rec.Fact(history.EventNotPrepared, reason)
-			return nil
+			return reason, nil
 		case !r.canReplace:
-			return engine.Untestable("%s", reason)
+			return "", engine.Untestable("%s", reason)
 		}
 
 		rec.Fact(history.EventReplaced, reason)
@@ -54,7 +81,7 @@ func (o Options) record(ctx context.Context, s scenario.Scenario, rec *engine.Re
 
 // runOnCluster takes a cluster from the pool, and gives it back.
 func (r *runner) runOnCluster(ctx context.Context, name string) error {
-	stopMeasuring := measureLateness()
+	stopMeasuring := r.measureLateness()
 	l, err := r.clusters.take(ctx, name)
 	if err != nil {
 		r.notPrepared = err
@@ -69,7 +96,7 @@ func (r *runner) runOnCluster(ctx context.Context, name string) error {
 	}
 
 	stopMeasuring() // the start of servers keeps any machine busy
-	stopMeasuring = measureLateness()
+	stopMeasuring = r.measureLateness()
 
 	needsVerdict := !isUpgrade(r.scenario) && (r.Finished != nil || r.clusters.supply.Reuses)
 	if needsVerdict {

@@ -94,6 +94,8 @@ type Options struct {
 	defects    []releaseDefects
 	gate       *gate
 	cleanups   *[]*reports.Cleanup
+	// measureLateness is set by tests, because no timer is late in virtual time.
+	measureLateness func() (stop func() history.Lateness)
 }
 
 const (
@@ -145,6 +147,9 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 	var err error
 	if o.defects, err = o.knownDefects(ctx); err != nil {
 		return nil, err
+	}
+	if o.measureLateness == nil {
+		o.measureLateness = measureLateness
 	}
 	o.cleanups = new([]*reports.Cleanup)
 	o.gate = &gate{}

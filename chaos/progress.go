@@ -53,7 +53,8 @@ func (r *runner) finish() (isSound bool) {
 		return false
 	}
 
-	checks := r.evaluate(h)
+	checks, mayHaveLoss := r.evaluate(h)
+	r.undecided = reasonToRepeat(checks, mayHaveLoss)
 	v := Verdict{Scenario: r.scenario.Name, Cluster: r.Cluster}
 	hasLostData := false
 	hasDoubt := false
@@ -84,7 +85,7 @@ func (r *runner) finish() (isSound bool) {
 }
 
 // evaluate returns the results of the selected invariants. Their evidence has only the time of the violation.
-func (r *runner) evaluate(h *history.History) (checks []reports.CheckResult) {
+func (r *runner) evaluate(h *history.History) (checks []reports.CheckResult, mayHaveLoss bool) {
 	for _, i := range invariant.All() {
 		c := reports.CheckResult{Requirement: "chaos." + i.Name, Area: r.scenario.Name}
 		c.ID = c.Requirement + "." + c.Area
@@ -92,8 +93,11 @@ func (r *runner) evaluate(h *history.History) (checks []reports.CheckResult) {
 			continue
 		}
 
-		result := i.Check(h, invariant.LimitsOf(r.line()))
+		result := judge(i, c.Area, h, r.line(), r.gate.expectations)
+		mayHaveLoss = mayHaveLoss || result.mayBeLoss
 		c.Verdict = result.Verdict
+		c.Reason = result.Reason
+		c.Obstacle = result.Obstacle
 		c.Code = result.Code
 		c.Symptoms = result.Observed()
 		if n := len(result.Evidence); n > 0 {
@@ -103,7 +107,7 @@ func (r *runner) evaluate(h *history.History) (checks []reports.CheckResult) {
 	}
 
 	decision.Apply(r.gate.expectations, checks)
-	return checks
+	return checks, mayHaveLoss
 }
 
 func (g *gate) selects(check string) bool {

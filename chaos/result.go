@@ -2,16 +2,13 @@ package chaos
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/internal/timeline"
-	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/operations/readback"
@@ -27,12 +24,13 @@ func assemble(log *reports.Log, watcher Watcher) *reports.Run {
 	}
 
 	var snapshots snapshotFindings
-	var withoutMajority, replaced []string
+	var withoutMajority, replaced, repeated []string
 	var coverage readback.Coverage
 	for i := range run.Timelines {
 		t := &run.Timelines[i]
 		events := eventsOf(log, t.ID)
-		replaced = append(replaced, failedStarts(t.Area, events)...)
+		replaced = append(replaced, reasonsOfEvent(history.EventReplaced, t.Area, events)...)
+		repeated = append(repeated, reasonsOfEvent(history.EventRepeated, t.Area, events)...)
 		events = history.OnLastCluster(events)
 		h, err := history.Decode(events)
 		if err != nil { // the checks report the error
@@ -79,20 +77,9 @@ func assemble(log *reports.Log, watcher Watcher) *reports.Run {
 		run.Statements = append(run.Statements, copiesStatements(run)...)
 		run.Statements = append(run.Statements, snapshots.statements()...)
 		run.Statements = append(run.Statements, knownFailuresMet(run)...)
-		run.Statements = append(run.Statements, overload(run)...)
+		run.Statements = append(run.Statements, overloadStatements(run, repeated)...)
 	}
 	return run
-}
-
-// overload names the cause and the remedy beside the verdict, if a busy machine has left checks undecided.
-func overload(run *reports.Run) []reports.Statement {
-	if !slices.ContainsFunc(run.Checks, invariant.IsDueToOverload) {
-		return nil
-	}
-	return []reports.Statement{{
-		Topic: "overload", Kind: reports.StatementWarning,
-		Text: "The test machine was overloaded, so some failures prove nothing. Repeat the run on a quieter machine, or with --parallel 1.",
-	}}
 }
 
 // lostMajority is a warning for an upgrade. The scenarios of a chaos run cause the loss on purpose, so it must not read like a finding.
@@ -113,19 +100,6 @@ func FailedStarts(reasons []string) reports.Statement {
 		Topic: "failed-starts", Kind: reports.StatementWarning, Details: reasons,
 		Text: "Clusters that failed their start were replaced. No check counts these starts.",
 	}
-}
-
-func failedStarts(scenario string, events []reports.Event) (reasons []string) {
-	for _, e := range events {
-		if e.Kind != reports.KindFact || e.Name != history.EventReplaced {
-			continue
-		}
-
-		var reason string
-		_ = json.Unmarshal(e.Data, &reason) // the name of the scenario is enough for a damaged event
-		reasons = append(reasons, scenario+": "+strings.ReplaceAll(reason, "\n", "; "))
-	}
-	return reasons
 }
 
 // knownFailuresMet names the failures that need not show in every run, and have shown in this run.
@@ -231,7 +205,7 @@ func Judge(recording *reports.Recording, watcher Watcher) (_ *reports.Run, err e
 			checks = append(checks, slices.DeleteFunc(upgradeChecks(watcher, obstacle), wasNotPlanned)...)
 		}
 		timelines = append(timelines, timelineOf(c.Area))
-		checks = append(checks, slices.DeleteFunc(checksOf(c.Area, log.Header.Line, obstacle), wasNotPlanned)...)
+		checks = append(checks, slices.DeleteFunc(checksOf(c.Area, log.Header.Line, obstacle, &gate{expectations: log.Expectations}), wasNotPlanned)...)
 	}
 	if log.Events, err = recording.Events(timelines...); err != nil {
 		return nil, err

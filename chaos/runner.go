@@ -58,6 +58,8 @@ type runner struct {
 	notPrepared error
 	lateness    history.Lateness
 	crashes     []string
+	// undecided is what a second run on a quiet machine should decide, or "".
+	undecided string
 }
 
 func (r *runner) run(ctx context.Context) error {

@@ -51,7 +51,7 @@ func (o Options) suite(s scenario.Scenario) engine.Suite[cluster.Cluster] {
 	if err := o.CanRunScenario(s); err != nil {
 		obstacle = err.Error()
 	}
-	checks := checksOf(s.Name, o.line(), obstacle)
+	checks := checksOf(s.Name, o.line(), obstacle, o.gate)
 	if s.Copies != nil {
 		checks = lists.Filter(checks, func(c engine.Check) bool { return c.Requirement == readBackRequirement })
 	}
@@ -72,7 +72,7 @@ func timelineOf(scenario string) string { return scenario + ".history" }
 var wordsOfUpgrade = strings.NewReplacer("the end of a fault", "the end of a step", "A fault of a minority", "Replacing a minority")
 
 // checksOf returns the checks of a scenario. With an obstacle, they do not apply.
-func checksOf(scenario, line, obstacle string) (checks []engine.Check) {
+func checksOf(scenario, line, obstacle string, g *gate) (checks []engine.Check) {
 	inWords := func(text string) string { return text }
 	if scenario == upgradeScenario {
 		inWords = wordsOfUpgrade.Replace
@@ -90,7 +90,7 @@ func checksOf(scenario, line, obstacle string) (checks []engine.Check) {
 				Sources: []reports.Source{{Text: "clusters of three nodes of Nacos 1.4.8, 2.5.1 and 3.0.3, measured"}},
 			},
 			Verify: func(_ gomega.Gomega, recording engine.History) {
-				decide(recording, i.Check(decodeOnce(recording), limits))
+				decide(recording, judge(i, scenario, decodeOnce(recording), line, g.expectations).Result)
 			},
 		})
 	}

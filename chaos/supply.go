@@ -2,11 +2,14 @@ package chaos
 
 import (
 	"context"
+	"math"
 	"os"
 	"runtime"
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"golang.org/x/sync/semaphore"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures/launch"
@@ -115,12 +118,21 @@ type pool struct {
 	starting chan struct{}
 	// waiting counts the scenarios that have not begun.
 	waiting atomic.Int64
+	// machine is shared by the running scenarios. repeated counts those that have asked for all of it.
+	machine  *semaphore.Weighted
+	repeated atomic.Int64
 
 	mu   sync.Mutex
 	idle []lease
 }
 
 func newPool(o Options) *pool {
+	p := poolOf(o)
+	p.machine = semaphore.NewWeighted(alone)
+	return p
+}
+
+func poolOf(o Options) *pool {
 	switch {
 	case o.StartNew != nil:
 		return &pool{supply: Supply{Start: func(ctx context.Context, _ string) (cluster.Cluster, func(), error) {
@@ -139,6 +151,20 @@ func newPool(o Options) *pool {
 		p.starting = make(chan struct{}, o.Supply.turns())
 	}
 	return p
+}
+
+// The shares of the machine that a scenario can ask for.
+const (
+	besideOthers = 1
+	alone        = math.MaxInt32
+)
+
+// enter waits until a scenario gets its share of the machine, or ctx ends. Scenarios get their shares in the order in which they ask.
+func (p *pool) enter(ctx context.Context, share int64) (leave func()) {
+	if p.machine.Acquire(ctx, share) != nil {
+		return func() {}
+	}
+	return func() { p.machine.Release(share) }
 }
 
 // longestTurn keeps a long fault, or a node that does not come back, from delaying other clusters.

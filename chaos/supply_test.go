@@ -34,6 +34,10 @@ var (
 
 // runOnSupply runs two scenarios on the given clusters, and returns the lines of their verdicts. It expects that all clusters are used.
 func runOnSupply(t *testing.T, reuses bool, clusters ...inprocess.Options) (run *reports.Run, verdicts []string) {
+	return runOnSupplyWith(t, func(o *chaos.Options) { o.Supply.Reuses = reuses }, clusters...)
+}
+
+func runOnSupplyWith(t *testing.T, change func(*chaos.Options), clusters ...inprocess.Options) (run *reports.Run, verdicts []string) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		running := 0
@@ -56,10 +60,11 @@ func runOnSupply(t *testing.T, reuses bool, clusters ...inprocess.Options) (run 
 		g.Expect(err).To(Succeed())
 		o := chaos.Options{
 			Scenarios: []scenario.Scenario{{Name: "first"}, {Name: "second"}}, Cluster: first, Period: chaos.ExplorePeriod,
-			Supply:   &chaos.Supply{Start: start, RemoveFirst: remove, Reuses: reuses},
+			Supply:   &chaos.Supply{Start: start, RemoveFirst: remove},
 			Finished: func(v chaos.Verdict) { verdicts = append(verdicts, v.String()) },
 		}
 		o.Header.Kind = reports.ChaosRun
+		change(&o)
 		run, err = chaos.Run(t.Context(), o)
 
 		g.Expect(err).To(Succeed())

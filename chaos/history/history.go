@@ -28,6 +28,7 @@ const (
 	EventMissingPart = "missing-part" // a MissingPart
 	EventNotStored   = "not-stored"   // a NotStored
 	EventReplaced    = "replaced"     // why the scenario begins again on a new cluster
+	EventRepeated    = "repeated"     // what an overloaded machine has left undecided, before the scenario begins again
 )
 
 // Never is later than all times.
@@ -123,7 +124,7 @@ func (e Entry) series() series { return series{e.Actor(), e.Name} }
 // OnLastCluster returns the events of a scenario without the events on clusters that have failed their start.
 func OnLastCluster(events []reports.Event) []reports.Event {
 	for i, e := range slices.Backward(events) {
-		if e.Kind == reports.KindFact && e.Name == EventReplaced {
+		if e.Kind == reports.KindFact && (e.Name == EventReplaced || e.Name == EventRepeated) {
 			return events[i+1:]
 		}
 	}

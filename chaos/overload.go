@@ -1,0 +1,99 @@
+package chaos
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/decision"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// This file decides what becomes of the violations that an overloaded test machine may have caused.
+//
+// The run itself is the usual cause of an overload: one cluster starts while another has a fault. So such a scenario runs once more,
+// while no other scenario runs.
+
+// mostRepeated is the number of scenarios that run once more. A machine that spoils more of them is too busy for any run.
+const mostRepeated = 4
+
+// judgement is the result of an invariant in a scenario.
+type judgement struct {
+	invariant.Result
+	// mayBeLoss is true if an overload has left undecided whether data is lost. A second run could miss that loss.
+	mayBeLoss bool
+}
+
+// judge evaluates an invariant. A violation that is a known failure stays one on an overloaded machine: the run passes whether the
+// server or the machine has caused it.
+func judge(i invariant.Invariant, scenario string, h *history.History, line string, known []reports.Expectation) judgement {
+	limits := limitsOf(scenario, line)
+	result := i.Check(h, limits)
+	if result.Obstacle != reports.ObstacleOverload || h.NotPrepared != "" {
+		return judgement{Result: result}
+	}
+
+	onQuietMachine := *h
+	onQuietMachine.Lateness = history.Lateness{}
+	failure := i.Check(&onQuietMachine, limits)
+
+	c := reports.CheckResult{Requirement: "chaos." + i.Name, Verdict: failure.Verdict, Code: failure.Code, Symptoms: failure.Observed()}
+	c.ID = c.Requirement + "." + scenario
+	unknown := decision.Unexcused(c, known)
+	if failure.Verdict == reports.Fail && len(unknown) == 0 {
+		return judgement{Result: failure}
+	}
+
+	isLastingHarm := func(s reports.Symptom) bool { return s.IsLasting && !decision.IsRepeatable(c.ID, []reports.Symptom{s}) }
+	return judgement{Result: result, mayBeLoss: isLoss(c) || slices.ContainsFunc(unknown, isLastingHarm)}
+}
+
+// reasonToRepeat returns the violations that only an overload keeps from being a result, or "" if a second run must not replace this one.
+func reasonToRepeat(checks []reports.CheckResult, mayHaveLoss bool) string {
+	var reasons []string
+	for _, c := range checks {
+		if c.Verdict == reports.Fail && c.Expectation.Status == reports.Unexpected {
+			return ""
+		}
+		if invariant.IsDueToOverload(c) {
+			reasons = append(reasons, c.Reason)
+		}
+	}
+
+	if mayHaveLoss {
+		return ""
+	}
+	return strings.Join(reasons, "\n")
+}
+
+// reasonsOfEvent returns a line for each time that a scenario has begun again for the cause that an event names.
+func reasonsOfEvent(name, scenario string, events []reports.Event) (reasons []string) {
+	for _, e := range events {
+		if e.Kind != reports.KindFact || e.Name != name {
+			continue
+		}
+
+		var reason string
+		_ = json.Unmarshal(e.Data, &reason) // the name of the scenario is enough for a damaged event
+		reasons = append(reasons, scenario+": "+strings.ReplaceAll(reason, "\n", "; "))
+	}
+	return reasons
+}
+
+// overloadStatements name the scenarios that have run once more, and the remedy if a busy machine has left checks undecided.
+func overloadStatements(run *reports.Run, repeated []string) (all []reports.Statement) {
+	if len(repeated) > 0 {
+		text := reports.Number(len(repeated), "scenario") + " ran once more, alone, because the test machine was overloaded at first."
+		all = append(all, reports.Statement{Topic: "repeated-alone", Kind: reports.StatementSummary, Text: text, ShortText: text, Details: repeated})
+	}
+
+	if slices.ContainsFunc(run.Checks, invariant.IsDueToOverload) {
+		all = append(all, reports.Statement{
+			Topic: "overload", Kind: reports.StatementWarning,
+			Text: "The test machine was overloaded, so some failures prove nothing. Repeat the run on a quieter machine, or with --parallel 1.",
+		})
+	}
+	return all
+}
