@@ -1,7 +1,7 @@
 area: lock
 about: >-
   The distributed locks of Nacos 3, over gRPC. The checks apply if the server announces the ability lock. Nacos 3.3 adds owners,
-  renewal and a queue. Their requirements were confirmed on a snapshot of 3.3, except for the last section.
+  renewal and a queue. Their requirements were confirmed on 3.3.2.
 variants: [grpc]
 
 requirements:
@@ -51,9 +51,11 @@ requirements:
     notTested: The specification recommends a permission, and says that Nacos asks for none.
     defects:
       - id: locks-need-no-login
-        versions: [3.0..]
+        versions: [3.0..3.3.0]
+        fixSource: The source suggests
         only: [authentication]
         effect: With authentication on, anybody can acquire and release any lock.
+        sources: [nacos 5d7de40a0f]
     sources: [spec lock §9, *measured]
 
   - section: Locks with owners
@@ -135,16 +137,16 @@ requirements:
       "2.0": *none
       "3.0": *ownerless
       "3.3": *unmeasured
-      "3.3.0": {expected: "AVAILABLE {window} after a request for 4 s", window: "(3.9s, 9s]"}
-    sources: &scanner
+      "3.3.0": {expected: "granted after a notification, {window} after a request for 4 s", window: "(3.9s, 9s]"}
+    sources:
       - https://github.com/alibaba/nacos/blob/3.3.0/lock/src/main/java/com/alibaba/nacos/lock/schedule/LockExpireScanner.java
 
   - id: lock.wait-ends
-    description: The server should notify a client whose wait time has ended, and remove it from the queue of the lock.
-    violation: A client whose wait time has ended is not notified in time, or stays in the queue
+    description: The server should remove a client whose wait time has ended from the queue of the lock.
+    violation: A client whose wait time has ended stays in the queue, and keeps others from the lock
     lines:
       "2.0": *none
       "3.0": *ownerless
       "3.3": *unmeasured
-      "3.3.0": {expected: "TIMEOUT {window} after a request to wait for 4 s", window: "(3.9s, 9s]"}
-    sources: *scanner
+      "3.3.0": {expected: granted to another client}
+    sources: *owners

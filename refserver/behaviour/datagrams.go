@@ -27,7 +27,7 @@ type Datagrams struct {
 	// resolve a name breaks the subscribers of that service; this is not copied.
 	// Source: nacos 1.4.8 N/controllers/InstanceController.java:672-687; measured 1.4.8, 2.5.1.
 	NeedsAddress bool
-	// The client version 1.2.3.x sorts before 1.2.3. Source: measured 2.5.1 (it does not), 3.0.3 (with a newer parser).
+	// The client version 1.2.3.x sorts before 1.2.3. Source: measured 2.5.1 (it does not), 2.5.5 and 3.0.3 (with a newer parser).
 	SnapshotsAreOlder bool
 	// A client that polls a service is a subscriber, identified by address, clusters and agent, until it stops polling
 	// for the time of the switch defaultPushCacheMillis. Otherwise an address is one client that subscribes to

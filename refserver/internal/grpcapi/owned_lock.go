@@ -92,10 +92,7 @@ func (s *Server) notifyWaiter(n ownedlocks.Notification) {
 	}
 	r := &wire.LockNotificationRequest{
 		Request: wire.NewRequest(lockModule), LockKey: wire.Text(n.Key.Name), LockType: wire.Text(n.Key.Type), Owner: wire.Text(n.To.Owner),
-		NotificationType: wire.LockTimeout,
-	}
-	if n.Available {
-		r.NotificationType = wire.LockAvailable
+		NotificationType: wire.LockAvailable,
 	}
 	s.sendRequest(c, r, s.line.Push.AckTimeout, func(error) {})
 }

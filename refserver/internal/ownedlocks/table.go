@@ -2,7 +2,7 @@
 // end with their connection.
 //
 // Source: nacos 3.3.0 lock/src/main/java/com/alibaba/nacos/lock/service/impl/LockOperationServiceImpl.java,
-// core/reentrant/AbstractAtomicLock.java and schedule/LockExpireScanner.java below that folder lock; not measured.
+// core/reentrant/AbstractAtomicLock.java and schedule/LockExpireScanner.java below that folder lock; measured 3.3.2.
 package ownedlocks
 
 import (
@@ -14,11 +14,10 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/durable"
 )
 
-// Notification tells a waiter that it can acquire a lock now, or that its time in the queue is over.
+// Notification tells a waiter to ask for a lock again. A waiter whose time is over gets none.
 type Notification struct {
-	Key       Key
-	To        Client
-	Available bool
+	Key Key
+	To  Client
 }
 
 // scanPeriod is how often expired locks and waiters are looked for.
@@ -86,9 +85,18 @@ func (t *Table) CancelWait(key Key, c Client) (Result, error) {
 }
 
 // Disconnect frees the locks of a connection and removes it from all queues. It does not wait for that.
+// Nacos then also notifies the first waiter of each lock that another connection holds, although that lock is not free.
 func (t *Table) Disconnect(connection string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
+	for _, l := range t.locks {
+		first := slices.IndexFunc(l.Queue, func(w Waiter) bool { return w.Connection != connection })
+		if l.Count > 0 && l.Holder.Connection != connection && first >= 0 {
+			t.send(Notification{Key: l.Key, To: l.Queue[first].Client})
+		}
+	}
+
 	t.changeAll(func(l *Lock) bool { return l.uses(connection) }, func() {}, func(l *Lock) {
 		if l.Holder.Connection == connection {
 			l.free()
@@ -147,32 +155,29 @@ func (t *Table) change(key Key, operation func(*Lock) Result) (Result, error) {
 	return result, t.writes.Commit(after)
 }
 
-func (t *Table) apply(changes []durable.Change, at time.Time) {
+func (t *Table) apply(changes []durable.Change, _ time.Time) {
 	for _, c := range changes {
 		switch c := c.(type) {
 		case Lock:
-			t.tellWaiters(t.locks[c.Key], c, at)
+			t.notifyNext(t.locks[c.Key], c)
 			t.locks[c.Key] = c
 		case Removed:
-			t.tellWaiters(t.locks[c.Key], Lock{Key: c.Key}, at)
 			delete(t.locks, c.Key)
 		}
 	}
 }
 
-// tellWaiters notifies those who have left the queue because their time was over, and the one whose turn has come.
-func (t *Table) tellWaiters(before, after Lock, at time.Time) {
+// notifyNext notifies the waiter whose turn has come with a change.
+func (t *Table) notifyNext(before, after Lock) {
+	notified, _ := before.next()
+	if next, available := after.next(); available && next != notified {
+		t.send(Notification{Key: after.Key, To: next})
+	}
+}
+
+func (t *Table) send(n Notification) {
 	notify := t.notify
-	send := func(n Notification) { t.clock.After(0, func() { notify(n) }) }
-	for _, w := range before.Queue {
-		if at.UnixNano() > w.Until && !slices.ContainsFunc(after.Queue, func(other Waiter) bool { return other.Client == w.Client }) {
-			send(Notification{Key: after.Key, To: w.Client})
-		}
-	}
-	told, _ := before.next()
-	if next, available := after.next(); available && next != told {
-		send(Notification{Key: after.Key, To: next, Available: true})
-	}
+	t.clock.After(0, func() { notify(n) })
 }
 
 // Restore implements durable.Domain.

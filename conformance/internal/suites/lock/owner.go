@@ -33,11 +33,11 @@ func (o owner) acquire(step string) bool { return o.send(step, wire.LockAcquire,
 func (o owner) release(step string) { o.send(step, wire.LockRelease, o.instance(lease)) }
 
 // wait joins the queue of the lock. A client in the queue sets retry when it asks again after a notification.
-func (o owner) wait(step string, retry bool) {
+func (o owner) wait(step string, retry bool) bool {
 	instance := o.instance(lease)
 	instance.WaitTime = wire.Int(lease.Milliseconds())
 	instance.WaiterRetry = wire.Bool(retry)
-	o.send(step, wire.LockAcquire, instance)
+	return o.send(step, wire.LockAcquire, instance)
 }
 
 // ownership runs for each type of lock with owners. The variant names the type in ids.
@@ -103,10 +103,10 @@ func renewal() scenario {
 
 const notification = "LockNotificationRequest"
 
-// notified matches if the client gets a notification of a kind for its owner after the step.
-func notified(client, owner, kind, since string) types.GomegaMatcher {
-	return match.ReceiveMessage(client+"."+notification).Since(since).Where("with "+kind+" for the owner "+owner, func(a match.Answer) bool {
-		return a.JSON()["notificationType"] == kind && a.JSON()["owner"] == owner
+// notified matches if the client gets a notification that the lock is available for its owner after the step.
+func notified(client, owner, since string) types.GomegaMatcher {
+	return match.ReceiveMessage(client+"."+notification).Since(since).Where("with AVAILABLE for the owner "+owner, func(a match.Answer) bool {
+		return a.JSON()["notificationType"] == wire.LockAvailable && a.JSON()["owner"] == owner
 	})
 }
 
@@ -133,7 +133,7 @@ func queue() scenario {
 			c.release("end")
 		},
 		Checks: []suites.Check{
-			expect("waiter-notified", granted("a.acquire"), denied("b.wait"), notified("b", "second", wire.LockAvailable, "a.release")),
+			expect("waiter-notified", granted("a.acquire"), denied("b.wait"), notified("b", "second", "a.release")),
 			expect("first-come", granted("a.release"), denied("a.overtake"), denied("c.overtake"), granted("b.retry"), granted("c.retry")),
 		},
 	}
