@@ -12,7 +12,7 @@ import (
 )
 
 // This file tells a configuration that is missing from the cache of a node from a lost configuration. Nacos serves configurations from
-// files, and reads their details from the database. With embedded storage, each node has a database of its own.
+// files, and reads their details from the database. With embedded storage, each node has its own database.
 
 // FindLostConfigs records the configurations that a node neither serves nor shows in its database. Call it after ReadSets.
 func (w *Workload) FindLostConfigs(ctx context.Context) {
@@ -37,7 +37,7 @@ func (w *Workload) FindLostConfigs(ctx context.Context) {
 	nodes.Wait()
 }
 
-// expectedConfigs returns the configurations of the set-up, and the added ones that nobody has deleted.
+// expectedConfigs returns the configurations of the set-up, and the added configurations that no client has deleted.
 func (w *Workload) expectedConfigs() []config {
 	all := slices.Clone(w.configsOfSetUp)
 	for _, s := range w.sets {

@@ -6,7 +6,7 @@
 // Each FOLDER is one that clients/adapters/install has filled, such as .bin/adapters/java-2.5.1. The results replace those of the same
 // version in FILE.
 //
-// A trial is an application with one task (tasks.go) and a reference server of its own, which changes one thing in one kind of message
+// A trial is an application with one task (tasks.go) and its own reference server, which changes one thing in one kind of message
 // (messages.go). The changes follow from what the server sends in an unchanged trial. Many trials share one process of the SDK, so that
 // their waits overlap (batch.go). A change breaks the SDK if the task fails twice while the unchanged task works (verdict.go).
 //

@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"fmt"
 	"net"
 	"strconv"
 	"strings"
@@ -16,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/config"
 	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/freeport"
 	"github.com/nacos-tck/nacos-tck/wire/tolerated"
 )
 
@@ -68,33 +68,23 @@ func startReference(a *application, t *trial) (*reference, error) {
 	return r, nil
 }
 
-// The HTTP ports of the servers. Clients derive the gRPC port, so the system cannot choose them.
-const (
-	lowestPort = 21000
-	portCount  = 900
-)
-
-var portsTaken atomic.Int64
-
+// listenOnFreePorts chooses the ports itself, because clients derive the gRPC port from the main port.
 func listenOnFreePorts() (main, grpc net.Listener, err error) {
 	listen := func(port int) (net.Listener, error) {
 		return net.Listen("tcp", net.JoinHostPort(loopback, strconv.Itoa(port)))
 	}
 
-	for range portCount {
-		port := lowestPort + int(portsTaken.Add(1)%portCount)
-		main, err = listen(port)
-		if err != nil {
-			continue
+	reservation, err := freeport.Reserve(func(port int) (err error) {
+		if main, err = listen(port); err != nil {
+			return err
 		}
-
-		grpc, err = listen(port + wire.GRPCOffset)
-		if err == nil {
-			return main, grpc, nil
+		if grpc, err = listen(port + wire.GRPCOffset); err != nil {
+			main.Close()
 		}
-		main.Close()
-	}
-	return nil, nil, fmt.Errorf("expected a free port among the %d from %d: %w", portCount, lowestPort, err)
+		return err
+	})
+	reservation.Release() // the listeners now hold the ports
+	return main, grpc, err
 }
 
 func (r *reference) injectChange() {

@@ -33,7 +33,7 @@ var (
 	readingEarly     = &task{name: "read early", column: "read-config", kind: adapter.Config, run: readEarly}
 	listening        = &task{name: "listen", column: "listen", kind: adapter.Config, run: listen}
 	listeningEarly   = &task{name: "listen early", column: "listen", kind: adapter.Config, run: listenEarly}
-	// In listeningLate the configuration changes between the read and the request to listen, so only the answer tells of the change.
+	// In listeningLate the configuration changes between the read and the request to listen, so only the answer reports the change.
 	listeningLate = &task{name: "listen late", kind: adapter.Config, run: listenLate}
 	loggingIn     = &task{name: "log in", kind: adapter.Config, run: read}
 )

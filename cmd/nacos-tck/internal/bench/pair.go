@@ -215,6 +215,10 @@ func (f *benchFlags) useBoth(c *cobra.Command, a, b cli.TargetFlags, s *scenario
 		return err
 	}
 
+	if err := b.CheckFiles(c.Context()); err != nil { // the second server starts only after the first
+		return exit.Default(reports.ExitUsage, err)
+	}
+
 	needsOfA, needsOfB := f.second.needs(s)
 	isFirstOpen := false
 	err = forA.useServers(c, a, needsOfA, func(ofA *target.Servers, startOfA time.Duration) error {

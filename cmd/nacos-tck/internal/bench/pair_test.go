@@ -80,3 +80,19 @@ func TestAHistoryTakesTheResultOfAPair(t *testing.T) {
 	o.Accept = "abcdef12"
 	g.Expect(benchdiff.History(io.Discard, directory, o)).To(Succeed())
 }
+
+func TestAMissingDistributionIsRefusedBeforeTheOldServerStarts(t *testing.T) {
+	g := NewWithT(t)
+	dir := t.TempDir()
+	started := filepath.Join(dir, "started")
+
+	c := newPair()
+	c.SetOut(io.Discard)
+	c.SetErr(io.Discard)
+	c.SetArgs([]string{"--base", "touch " + started + " # {port}", "--dist", filepath.Join(dir, "new.zip")})
+	err := c.ExecuteContext(t.Context())
+
+	g.Expect(err).To(MatchError(ContainSubstring("new.zip")))
+	g.Expect(exit.Code(err)).To(Equal(reports.ExitUsage))
+	g.Expect(started).NotTo(BeAnExistingFile())
+}

@@ -178,7 +178,7 @@ func listenMessage(a api.Answer) tolerated.Message {
 }
 
 // ListenFault returns what breaks the client in an answer to Listen over gRPC that reports success. A notification may make up for it, but
-// only the answer tells of a change that has come before the request, or while the client was not connected.
+// only the answer reports a change that has come before the request, or while the client was not connected.
 func (c Client) ListenFault(a api.Answer) *match.Fault {
 	if c.isRefusal(a) {
 		return nil
