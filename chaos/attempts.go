@@ -95,6 +95,17 @@ func (r *runner) runOnCluster(ctx context.Context, name string) error {
 		shortenRaftLog(ctx, l.Cluster)
 	}
 
+	r.Cluster = l.Cluster
+	r.endWarmUp = func() {}
+	if !l.isUsed && r.readBack() != nil {
+		// A pipeline often starts the servers of --target just before the run, so each cluster counts as new in its first scenario.
+		r.awaitLoadOfNewCluster(ctx)
+
+		// The first requests cost a JVM as much as its start. Beside another start, the cluster would miss its limits without any fault.
+		r.endWarmUp = r.clusters.takeTurn(ctx)
+		defer r.endWarmUp()
+	}
+
 	stopMeasuring() // the start of servers keeps any machine busy
 	stopMeasuring = r.measureLateness()
 
@@ -103,8 +114,6 @@ func (r *runner) runOnCluster(ctx context.Context, name string) error {
 		r.rec.KeepEvents()
 	}
 
-	r.Cluster = l.Cluster
-	r.mayBeNew = !l.isUsed
 	r.began = time.Now()
 	r.findCrashes()
 	err = r.run(ctx)

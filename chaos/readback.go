@@ -69,7 +69,7 @@ func (r *runner) awaitLoadOfNewCluster(ctx context.Context) {
 
 	first := r.Cluster.Nodes()[0]
 	mayLoad := r.size() > 1 && !first.IsReferenceNode && !first.IsReferenceProcess
-	if r.mayBeNew && mayLoad {
+	if mayLoad {
 		workload.Sleep(ctx, retryOfLoad)
 	}
 }

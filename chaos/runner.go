@@ -48,8 +48,8 @@ type runner struct {
 
 	// canReplace is true if the scenario gets another cluster after a failed start.
 	canReplace bool
-	// mayBeNew is true for the first scenario on a cluster. A pipeline often starts the servers of --target just before the run.
-	mayBeNew bool
+	// endWarmUp lets other clusters start nodes again, after the first requests to a new cluster. It may be called twice.
+	endWarmUp func()
 	// isLastOnCluster is true if the scenario has left its data, because no other scenario needs the cluster.
 	isLastOnCluster bool
 	// began is when the scenario got its cluster.
@@ -76,6 +76,7 @@ func (r *runner) run(ctx context.Context) error {
 	}
 
 	return r.WithWorkload(ctx, r.leaves1x(), func(*workload.Workload) error {
+		r.endWarmUp()
 		endTurn := turn()
 		err := r.steps(ctx, r.scenario.Steps)
 		endTurn()
@@ -94,6 +95,7 @@ func (r *runner) takeTurn(ctx context.Context) (end func()) {
 	faults, length, _ := scenario.Plan(r.scenario.Steps, r.size()) // a planned scenario has no error
 	startsNodes := slices.ContainsFunc(faults, func(f cluster.Fault) bool { return f.Kind.EndsNodes() })
 	if startsNodes && length < longestTurn {
+		r.endWarmUp()
 		return r.clusters.takeTurn(ctx)
 	}
 	return func() {}
@@ -129,10 +131,6 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 	}
 
 	options.ReadBack = r.readBack()
-	if options.ReadBack != nil {
-		r.awaitLoadOfNewCluster(ctx)
-	}
-
 	r.workload, err = workload.Start(ctx, options, r.rec)
 	if err != nil {
 		r.notPrepared = err
