@@ -176,12 +176,13 @@ requirements:
     defects:
       - id: clone-open-by-default
         severe: true
-        versions: [3.0.3..]
+        versions: [3.0.3..3.2.3, 3.3.0-SNAPSHOT]
+        fixSource: The source suggests
         only: [authentication, open-to-clients]
         simulatedIn: []
         effect: Unless nacos.core.auth.enabled is true, anybody can copy configurations into any namespace over the main port.
         checks: [v3]
-        sources: [measured on 3.0.3 and 3.1.0; the later source has the same annotation]
+        sources: [measured on 3.0.3 and 3.1.0, nacos 2e432c63a4 and 007fe68cb2]
     sources: [spec http-authorization §3.1, *six]
 
   - id: auth.refusal-format
@@ -258,17 +259,19 @@ requirements:
         only: [authentication]
         effect: Anybody can set quotas with POST /v1/cs/capacity, and log levels with PUT /v1/ns/operator/log.
       - id: prometheus-namespaces-open
-        versions: [2.3.0..]
+        versions: [2.3.0..3.2.3, 3.3.0-SNAPSHOT]
+        fixSource: The source suggests
         only: [authentication]
         effect: >-
           With nacos.prometheus.metrics.enabled, anybody can read the addresses and metadata of all instances below /prometheus/namespaceId.
           Only /prometheus itself needs a login.
-        sources: [measured on 2.5.1 and 3.2.2; PrometheusAuthFilter is registered for one path]
+        sources: [measured on 2.5.1 and 3.2.2; PrometheusAuthFilter is registered for one path, nacos 059799c5ee and 2a8809fd44]
       - id: console-instances-open
-        versions: [3.0..]
+        versions: [3.0..3.3.0-SNAPSHOT]
+        fixSource: The source suggests
         only: [authentication]
         effect: On the console port, POST /v3/console/ns/instance/list needs no login.
-        sources: [measured on 3.0.3; ConsoleInstanceController maps the route without a method from 3.0.0 to 3.3.0-SNAPSHOT]
+        sources: [measured on 3.0.3; ConsoleInstanceController maps the route without a method from 3.0.0 to 3.3.0-SNAPSHOT, nacos b7a122e481]
     sources: [*all]
 
   - section: Logins and tokens
@@ -399,13 +402,12 @@ requirements:
         sweep: [{cases: 'list-(users|roles|permissions)\S+ \(on a'}]
         sources: [measured on 2.2.3; AuthEmbeddedPaginationHelperImpl adds the limit since 2.3.0]
       - id: accounts-not-paged
-        versions: [3.2.2]
-        fixUnknown: true
+        versions: [3.2.2..]
         only: [authentication, other-database]
         simulatedIn: []
         effect: With PostgreSQL, each page of a list of users, roles or permissions has all entries.
         sweep: [{cases: 'list-(users|roles|permissions)\S+ \(on a'}]
-        sources: [measured on 3.2.2]
+        sources: [measured on 3.2.2, the source of 3.3.2]
     sources: [spec default-auth-plugin §Permission-Resource-Format-a, "measured on 1.4.8, 2.5.1 and 3.0.3: accounts are reloaded every 15 s"]
 
   - id: auth.existing-user
@@ -527,10 +529,11 @@ requirements:
     defects:
       - id: deleted-user-keeps-access
         severe: true
-        versions: [1.4..]
+        versions: [1.4..3.3.1]
         only: [authentication]
         effect: A deleted user keeps its roles, and its token works until it expires. Delete the roles first.
         checks: [request]
+        sources: [nacos fd2b80b6da]
     sources: [*all]
 
   - id: auth.first-administrator

@@ -246,7 +246,7 @@ func TestLoadReportsMistakes(t *testing.T) {
 		{"tier", "sources:", "tier: important\n    sources:", `tier: expected core, strict or none, which means complete, found "important"`},
 		{"defect without effect", "sources:", "defects: [{id: a, versions: [2.5.1]}]\n    sources:", "defects: expected id, versions and effect, found"},
 		{"defect of another server", "sources:", "defects: [{id: a, versions: [new], effect: b}]\n    sources:", `defect a: versions: expected a line (1.4, 2.0, 2.2, 2.5, 3.0, 3.2, 3.3), a known release such as 2.5.1, or a range such as 2.2.0..2.3.2, found "new"`},
-		{"fix without a source", "sources:", "defects: [{id: a, versions: [3.2.2..3.2.3], effect: b}]\n    sources:", "defect a: expected fixSource or fixUnknown"},
+		{"fix without a source", "sources:", "defects: [{id: a, versions: [3.2.2], effect: b}]\n    sources:", "defect a: expected fixSource or fixUnknown"},
 		{"source of a confirmed fix", "sources:", "defects: [{id: a, versions: [3.2.1], fixSource: c, effect: b}]\n    sources:", "defect a: expected fixSource only"},
 		{"defect with an unknown check", "sources:", "defects: [{id: a, versions: [2.5.1], effect: b, checks: [grpc]}]\n    sources:", `defect a: checks: expected some of v1, v2, found "grpc"`},
 		{"defect twice", "sources:", "defects: [{id: a, versions: [2.5.1], effect: b}, {id: a, versions: [2.5.1], effect: b}]\n    sources:", "defect a: id: expected a new one, found it twice"},

@@ -60,6 +60,19 @@ requirements:
         workaround: Give a node no clients until it lists the instances of the others. Since commit 8338344261, which follows 2.5.1,
           the property nacos.remote.client.grpc.maxinbound.message.size raises the limit.
         sources: [measured on 2.5.1]
+      - id: grpc-instances-late-after-start
+        severe: true
+        versions: [2.5.5..2.5, 3.3.0..]
+        only: [cluster]
+        simulatedIn: []
+        effect: For about 10 s after its start, a node serves empty or partial lists of the instances that gRPC clients have registered at other nodes.
+        scenario: restart
+        chaos:
+          - checks: [chaos.no-empty-list]
+            symptoms:
+              - code: empty-after-start
+        workaround: Give a node no clients for 15 s after it is ready, and turn on the protection against empty lists in the clients.
+        sources: [measured on 2.5.5, "nacos c86ad06ac0 and 16e3fabb02 leave gRPC clients out of the data that a starting node loads"]
       - id: copy-expires-after-change
         versions: [2.1.2..2.2.4]
         only: [cluster]
@@ -388,9 +401,8 @@ requirements:
         workaround: Delete the service again through that node.
         sources: [measured on 1.4.8, "the source of 1.4.8, ServiceManager.onDelete"]
       - id: snapshot-keeps-deleted-service
-        versions: [2.0..3.3.0-SNAPSHOT]
+        versions: [2.0..]
         only: [cluster]
-        fixUnknown: true
         simulatedIn: []
         effect: A node that catches up by a Raft snapshot keeps a service that was deleted meanwhile, with default settings, until that empty service expires.
         scenario: pause
@@ -407,11 +419,10 @@ requirements:
                   wrong: [extra]
                   lasts: to-the-end
         workaround: Wait two minutes, or delete the service again through that node.
-        sources: [measured on 2.5.1 and 3.2.2, NamingMetadataManager.loadServiceMetadataSnapshot removes no service from 2.0.0 to the snapshot of 3.3]
+        sources: [measured on 2.5.1 and 3.2.2, NamingMetadataManager.loadServiceMetadataSnapshot removes no service from 2.0.0 to 3.3.2]
       - id: quota-not-copied
-        versions: [2.0..3.3.0-SNAPSHOT]
+        versions: [2.0..]
         only: [cluster, embedded-storage]
-        fixUnknown: true
         simulatedIn: []
         effect: With embedded storage, the quota of a namespace or a group changes only at the node that gets the request.
         scenario: steady
@@ -433,11 +444,10 @@ requirements:
                   nodes: all
                   lasts: to-the-end
         workaround: Send the quota to each node, or use an external database.
-        sources: [measured on 2.5.1 and 3.2.2, "the source of 2.5.1, where TenantCapacityPersistService writes past Raft"]
+        sources: [measured on 2.5.1 and 3.2.2, "the source of 2.5.1, where TenantCapacityPersistService writes past Raft", the source of 3.3.2]
       - id: history-id-differs
-        versions: [1.4..3.3.0-SNAPSHOT]
+        versions: [1.4..]
         only: [cluster, embedded-storage]
-        fixUnknown: true
         simulatedIn: []
         effect: With embedded storage, each node numbers the rows of history itself. So a node may not find a row by the id that another node has listed.
         scenario: steady
@@ -459,7 +469,7 @@ requirements:
                   nodes: all
                   lasts: to-the-end
         workaround: Read a row at the node that has listed it.
-        sources: [measured on 2.5.1, "the schema for Derby, where the column nid is generated"]
+        sources: [measured on 2.5.1, "the schema for Derby, where the column nid is generated", the source of 3.3.2]
       - id: type-not-cached
         versions: [1.4..3.3.0-SNAPSHOT]
         only: [cluster, embedded-storage]
@@ -480,9 +490,8 @@ requirements:
         workaround: Publish the configuration again.
         sources: [measured on 3.2.2, "the source of 2.2.3 to 3.3.0-SNAPSHOT, batchInsertOrUpdate"]
       - id: tag-returns-after-deletion
-        versions: [1.4..3.3.0-SNAPSHOT]
+        versions: [1.4..]
         only: [cluster]
-        fixUnknown: true
         effect: >-
           The deletion of a configuration removes its releases for a tag from the caches, but not from the database.
           Each node serves such a release again when it next loads the release, so the nodes differ.
@@ -505,11 +514,10 @@ requirements:
                   nodes: all
                   lasts: to-the-end
         workaround: Delete the releases for a tag before their configuration.
-        sources: [measured on 2.5.1, "the source of 2.5.1, ConfigCacheService.remove and DumpChangeGrayConfigWorker"]
+        sources: [measured on 2.5.1, "the source of 2.5.1, ConfigCacheService.remove and DumpChangeGrayConfigWorker", the source of 3.3.2]
       - id: service-lost-in-replay
-        versions: [2.0..3.3.0-SNAPSHOT]
+        versions: [2.0..]
         only: [cluster]
-        fixUnknown: true
         simulatedIn: []
         effect: >-
           If a persistent service was deleted or has expired, and an instance then creates it again, a node that restarts or catches up
@@ -538,11 +546,10 @@ requirements:
                   wrong: [missing]
                   lasts: to-the-end
         workaround: Register the instance again.
-        sources: [measured on 2.5.1, "the source of 2.5.1, ServiceMetadataProcessor.deleteServiceMetadata"]
+        sources: [measured on 2.5.1, "the source of 2.5.1, ServiceMetadataProcessor.deleteServiceMetadata", the source of 3.3.2]
       - id: write-undone-after-start
-        versions: [1.4..3.3.0-SNAPSHOT]
+        versions: [1.4..]
         only: [cluster]
-        fixUnknown: true
         simulatedIn: []
         effect: >-
           A node that starts before all others loads their ephemeral instances 30 s later. That undoes the changes of instances
@@ -565,7 +572,7 @@ requirements:
                   given: [on-1.x, written-at-load]
                   wrong: [not-shown]
                   lasts: to-the-end
-        sources: [measured on 1.4.8 and 2.5.1, "the source of 2.5.1, DistroLoadDataTask and DistroClientDataProcessor.processSnapshot"]
+        sources: [measured on 1.4.8 and 2.5.1, "the source of 2.5.1, DistroLoadDataTask and DistroClientDataProcessor.processSnapshot", the source of 3.3.2]
     sources:
       - measured on 1.4.8, 2.5.1 and 3.2.2
 
@@ -689,9 +696,8 @@ requirements:
         workaround: The instances come back with their next beat. Move clients of HTTP to gRPC to avoid such gaps.
         sources: ["measured on 2.3.2, 2.5.1, 3.0.3 and 3.1.0"]
       - id: copy-not-repaired
-        versions: [2.0..3.2.2]
+        versions: [2.0..]
         only: [cluster]
-        fixUnknown: true
         simulatedIn: []
         effect: >-
           After a partition, a live instance with heartbeats can stay missing or unhealthy at some nodes. Its expiry there does not change
@@ -711,7 +717,7 @@ requirements:
         workaround: Register the instance again, or move its client to gRPC.
         sources:
           - nacos 2.5.1 naming/healthcheck/heartbeat/ExpiredInstanceChecker.java:78
-          - measured on 2.5.1; the source of 2.0.0 to 3.2.2
+          - measured on 2.5.1; the source of 2.0.0 to 3.3.2
     sources:
       - nacos 1.4.8 naming/web/DistroFilter.java:119
       - measured on 1.4.8 and 2.5.1
@@ -745,9 +751,8 @@ requirements:
     variants: [register, deregister, service]
     defects:
       - id: persistent-service-becomes-ephemeral
-        versions: [2.1.1..3.2.2]
+        versions: [2.1.1..]
         only: [cluster]
-        fixUnknown: true
         simulatedIn: []
         effect: >-
           After an update of a persistent service or its instances, a node that restarts or catches up can take the service for ephemeral.
@@ -781,7 +786,7 @@ requirements:
                   wrong: [ephemeral]
                   lasts: for-good
         workaround: Restart the node that refuses persistent instances once more.
-        sources: ["nacos 2.5.1 naming/core/v2/metadata/ServiceMetadataProcessor.java:127", measured on 2.5.1 and 3.2.2, InstanceMetadataProcessor creates the service since 2.1.1]
+        sources: ["nacos 2.5.1 naming/core/v2/metadata/ServiceMetadataProcessor.java:127", measured on 2.5.1 and 3.2.2, InstanceMetadataProcessor creates the service since 2.1.1, the source of 3.3.2]
       - id: naming-hidden-after-data-loss
         versions: ["1.4"]
         only: [cluster]
@@ -846,7 +851,7 @@ requirements:
         workaround: Stop all betas on the old version, or go on to a release without the defect.
         sources: [measured on 2.5.1 and 2.5.2]
       - id: start-ends-in-deadlock
-        versions: [2.3.0..2.5.2]
+        versions: [2.3.0..2.5]
         only: [cluster, embedded-storage]
         fixUnknown: true
         simulatedIn: []
@@ -859,7 +864,7 @@ requirements:
             symptoms:
               - code: deadlock-in-start
         workaround: Let each node write a Raft snapshot before it restarts. Restart a node that hangs; that can take several attempts.
-        sources: [thread dumps of 2.5.1, "ConfigOpFailureAspect, which came with 2.3.0 (9561db324d) and is the same in 2.5.2"]
+        sources: [thread dumps of 2.5.1, "ConfigOpFailureAspect, which came with 2.3.0 (9561db324d) and is the same in 2.5.5"]
       - id: notifications-end-with-node
         versions: [1.4..2.2]
         only: [cluster, mysql]
@@ -891,7 +896,7 @@ requirements:
                   lasts: to-the-end
         sources: ["the source of 1.4.8 and 2.0.4, AsyncNotifyService"]
       - id: configurations-hidden-after-start
-        versions: [2.3.0..2.5.2]
+        versions: [2.3.0..2.5]
         only: [cluster, embedded-storage]
         fixUnknown: true
         simulatedIn: []
@@ -941,9 +946,9 @@ requirements:
           - measured on 2.5.1
           - the source of 2.3.0 to 2.5.2, where DumpService clears the files of the cache, and ConfigCacheService writes only a changed content
           - the source of 2.5.1, where EmbeddedDumpService does that once there is a leader, and so while each starting node replays its log
+          - the source of 2.5.5
       - id: not-found-during-change
-        versions: [3.0.0..3.2.2]
-        fixUnknown: true
+        versions: [3.0.0..]
         simulatedIn: []
         effect: A read over HTTP v3 answers that a configuration does not exist if the node needs more than 10 ms to store a change of it.
         scenario: steady
@@ -958,7 +963,7 @@ requirements:
                   lasts: one-read
         workaround: Repeat such a read, or read over gRPC.
         sources:
-          - measured on 3.2.2; ConfigOpenApiController of 3.0.0 to 3.2.2
+          - measured on 3.2.2; ConfigOpenApiController of 3.0.0 to 3.3.2
     sources:
       - measured on 1.4.8, 2.5.1 and 3.0.3
 

@@ -107,7 +107,7 @@ requirements:
     defects:
       - id: mysql-schema-ignores-case
         severe: true
-        versions: [3.2.0..3.2.3, 3.3.0-SNAPSHOT]
+        versions: [3.2.0..3.3.0-SNAPSHOT]
         fixSource: For new databases, a merged pull request suggests
         only: [mysql]
         simulatedIn: []
@@ -116,7 +116,7 @@ requirements:
           the case of namespaces, groups and data ids. Convert the tables to utf8mb4_bin.
         checks: [namespace-v3, group-v3, data-id-v3]
         explore: [{differences: '.*', steps: dataId=capitals}]
-        sources: ["https://github.com/alibaba/nacos/issues/15543", "https://github.com/alibaba/nacos/pull/15544", measured on 3.2.2 with MariaDB]
+        sources: ["https://github.com/alibaba/nacos/issues/15543", "https://github.com/alibaba/nacos/pull/15544", measured on 3.2.2 with MariaDB, the schemas of 3.2.4 and 3.3.0]
     sources: [mysql-schema.sql has the collation utf8_bin from 1.4.1 to 3.1.1, measured on 3.1.1 and 3.2.2]
 
   - id: config.across-apis
@@ -601,8 +601,7 @@ requirements:
     variants: *management
     defects:
       - id: search-lacks-tags
-        versions: [3.2.2]
-        fixUnknown: true
+        versions: [3.2.2..]
         only: [other-database]
         simulatedIn: []
         effect: With PostgreSQL, a search lists configurations without their tags, and a search by tag also without description, checksum and type.
@@ -610,15 +609,14 @@ requirements:
           - {cases: 'search-(configs|contents)', properties: [configTags]}
           - {cases: 'search-(configs|contents)\S+ .*with configTags=', properties: [desc, md5, type]}
         explore: [{differences: 'search-configs\..*\.configTags', found: nothing}]
-        sources: [measured on 3.2.2]
+        sources: [measured on 3.2.2, the source of 3.3.2]
       - id: search-ignores-type
-        versions: [3.2.2]
-        fixUnknown: true
+        versions: [3.2.2..]
         only: [other-database]
         simulatedIn: []
         effect: With PostgreSQL, a search by pattern counts the configurations of the requested type, but lists those of all types.
         sweep: [{cases: 'search-(configs|contents)\S+ .*with type='}]
-        sources: [measured on 3.2.2]
+        sources: [measured on 3.2.2, the source of 3.3.2]
     sources: [*all]
 
   - id: config.search-pages
@@ -714,9 +712,10 @@ requirements:
     defects:
       - id: export-loses-tags
         severe: true
-        versions: [1.4.2..]
-        effect: An export and an import lose the tags of configurations. Since 3.0 an archive over v1 has them, but no import stores them.
+        versions: [1.4.2..3.3.1]
+        effect: An export and an import lose the tags of configurations. Since 2.5.2 an archive over v1 has them, but no import stores them.
         checks: [v1, v3]
+        sources: [nacos b42c4a26be]
     sources: ["https://github.com/alibaba/nacos/issues/13229", *six]
 
   - id: config.import-policy
@@ -770,10 +769,11 @@ requirements:
         effect: With embedded storage, the capacity of a group or namespace can be neither read nor set.
         checks: [v1]
       - id: capacity-id-is-number
-        versions: [3.3..]
+        versions: [3.3.0-SNAPSHOT]
+        fixSource: The source suggests
         simulatedIn: []
         effect: The id of a capacity is a JSON number in place of a text, because Jackson 3 ignores an annotation of Jackson 2.
-        sources: ["https://github.com/alibaba/nacos/pull/14945", measured on 3.3.0-SNAPSHOT]
+        sources: ["https://github.com/alibaba/nacos/pull/14945", measured on 3.3.0-SNAPSHOT, nacos e332bc9151]
     sources: [spec config-capacity-ops §1, spec config-capacity-ops §5, *all]
 
   - id: config.capacity-enforced

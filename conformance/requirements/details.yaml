@@ -581,14 +581,14 @@ requirements:
     sources: [decision Datagrams.NeedsMinorVersion]
 
   - id: naming.details.snapshot-version
-    description: A client whose version is the oldest for pushes, with a fourth part, should get pushes before Nacos 3.
+    description: A client whose version is the oldest for pushes, with a fourth part, should get pushes before Nacos 2.5.3.
     violation: A client with a four-part version gets or misses UDP pushes, unlike in this Nacos release
     tier: strict
     lines:
       "1.4": {expected: a push, values: {pushes: "1"}}
-      "3.0": {expected: no push, values: {pushes: "0"}}
+      2.5.3: {expected: no push, values: {pushes: "0"}}
     variants: [udp]
-    sources: [decision Datagrams.SnapshotsAreOlder]
+    sources: [decision Datagrams.SnapshotsAreOlder, "nacos 79acb212ee brings Jackson 2.16, which compares the fourth part", measured on 2.5.5]
 
   - id: naming.details.unknown-deregistration
     description: The deregistration of an unknown instance should cause a push only in Nacos 1.

@@ -174,11 +174,11 @@ requirements:
         explore: [{differences: '.*\.v3\.outcome', lastStep: metadata=malformed}]
         sources: ["nacos 3.0.3 core/auth/AbstractWebAuthFilter.java:137", measured on 3.1.1]
       - id: error-pages-lack-message
-        versions: [3.3..]
+        versions: [3.3.0-SNAPSHOT..3.3.1]
         effect: Error pages have no message, because Spring Boot 4 ignores the property server.error.include-message.
         checks: [v3]
         alsoFails: [naming.lifecycle.metadata-syntax-text.v3]
-        sources: [measured on 3.3.0-SNAPSHOT]
+        sources: [measured on 3.3.0-SNAPSHOT, nacos 5a79731e81]
     sources:
       - nacos 2.5.1 naming/misc/UtilsAndCommons.java:158
       - measured on 1.4.8, 2.5.1 and 3.0.3

@@ -251,8 +251,7 @@ requirements:
     variants: [persistent, ephemeral]
     defects:
       - id: update-hidden-after-restart
-        versions: [2.0..3.3.0-SNAPSHOT]
-        fixUnknown: true
+        versions: [2.0..]
         simulatedIn: []
         effect: >-
           A node that starts from a Raft snapshot, or catches up by one, can list an instance without the weight and metadata that
@@ -299,7 +298,7 @@ requirements:
                   wrong: [weight, enabled, metadata]
                   nodes: all
                   lasts: to-the-end
-        sources: [measured on 2.5.1 and 3.2.2, NamingMetadataManager.loadInstanceMetadataSnapshot is the same from 2.0.0 to the snapshot of 3.3]
+        sources: [measured on 2.5.1 and 3.2.2, NamingMetadataManager.loadInstanceMetadataSnapshot is the same from 2.0.0 to 3.3.2]
     sources:
       - nacos 2.5.1 naming/core/v2/metadata/InstanceMetadataProcessor.java:88
       - measured on 2.3.2 and 3.1.0

@@ -9,7 +9,7 @@ import (
 func TestRemediesClaimOnlyWhatRunsHaveShown(t *testing.T) {
 	const notRun = "; no run has confirmed that."
 	for _, test := range []struct{ version, defect, want string }{
-		{"3.0.3", "accounts-open-by-default", "The manual says that 3.2.4 fixes it" + notRun},
+		{"3.0.3", "accounts-open-by-default", "Fixed in 3.2.4."},
 		{"3.3.0-SNAPSHOT", "accounts-open-by-default", "The manual says that 3.3.0 fixes it" + notRun},
 		{"3.1.0", "list-without-cluster-incomplete", "Fixed in 3.2.1."},
 		{"2.5.1", "public-is-another-namespace", "Fixed in 2.5.2."},
@@ -49,11 +49,11 @@ func TestADefectThatOutlastsV1IsFixedAndNotRemoved(t *testing.T) {
 }
 
 func TestMayRemainIn(t *testing.T) {
-	announced := Defect{Versions: []string{"3.0.0..3.2.3"}}
+	announced := Defect{Versions: []string{"3.0.0..3.2.2"}}
 	notExamined := Defect{Versions: []string{"2.2"}, FixUnknown: true}
 	for version, want := range map[string][2]bool{
-		"2.0.4": {false, false}, "2.2.3": {false, false}, "2.5.1": {false, true}, "3.2.3": {false, true}, "3.2.4": {true, true},
-		"3.2.9": {true, true}, "3.3.0": {false, true}, "unknown": {false, false},
+		"2.0.4": {false, false}, "2.2.3": {false, false}, "2.5.1": {false, true}, "3.2.2": {false, true}, "3.2.3": {true, true},
+		"3.2.4": {false, true}, "3.3.0": {false, true}, "unknown": {false, false},
 	} {
 		if found := [2]bool{announced.MayRemainIn(version), notExamined.MayRemainIn(version)}; found != want {
 			t.Errorf("%s: expected %v, found %v", version, want, found)
@@ -66,12 +66,12 @@ func TestValuesWithoutARunAreUnconfirmed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for version, want := range map[string]bool{"1.4.8": false, "2.5.5": false, "3.2.3": false, "3.2.4": true, "3.3.0-SNAPSHOT": false, "4.0.0": true} {
+	for version, want := range map[string]bool{"1.4.8": false, "2.5.5": false, "3.2.3": false, "3.2.4": false, "3.3.0-SNAPSHOT": false, "3.3.0": true} {
 		if found := r.On(version).Unconfirmed; found != want {
 			t.Errorf("%s: expected %v, found %v", version, want, found)
 		}
 	}
-	changes, _ := Changes("3.2.2", "3.2.4")
+	changes, _ := Changes("3.2.2", "3.3.0")
 	i := slices.IndexFunc(changes, func(c Change) bool { return c.Requirement.ID == r.ID })
 	if i < 0 || !changes[i].Unconfirmed || !strings.Contains(changes[i].After, "no run has confirmed") {
 		t.Errorf("expected an unconfirmed change, found %+v", changes)

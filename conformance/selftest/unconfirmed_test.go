@@ -21,7 +21,7 @@ import (
 
 // The server of recordAs fails each of these checks wherever they apply, so it can stand for a later release that lacks a change.
 const (
-	announcedValue = "auth.unknown-user-status.v3"   // since 3.2.4
+	announcedValue = "auth.unknown-user-status.v3"   // since 3.3.0, but not in its SNAPSHOT
 	announcedFix   = "config.id-within-namespace.v3" // since 3.2.3
 	confirmedValue = "auth.refusal-format.v3"        // since 3.2.0
 	confirmedFix   = "naming.health.set-by-hand.v3"  // since 3.2.0
@@ -36,10 +36,10 @@ func TestOnlyUnconfirmedChangesAreExcused(t *testing.T) {
 		// warning is a part of the report, empty if the run fails.
 		warning string
 	}{
-		"announced value":            {version: "3.2.4", check: announcedValue, warning: "announced; no run has confirmed it"},
+		"announced value":            {version: "3.3.1", check: announcedValue, warning: "announced; no run has confirmed it"},
 		"announced value, --line":    {version: "3.3.0", check: announcedValue, byLine: true, warning: "no run has confirmed it"},
 		"announced fix":              {version: "3.3.1", check: announcedFix, warning: "suggest that 3.3.0 fixes it; no run has confirmed that"},
-		"announced fix, new release": {version: "3.4.0", check: announcedFix, warning: "Nacos 3.4.0 seems to still have the defect"},
+		"announced fix, 3.2":         {version: "3.2.3", check: announcedFix, warning: "Nacos 3.2.3 seems to still have the defect"},
 		"announced fix, --line":      {version: "3.3.1", check: announcedFix, byLine: true},
 		"announced fix, --defects":   {version: "3.3.1", check: announcedFix, defects: true},
 		"announced fix, a fork":      {version: "3.3.1-OEM", check: announcedFix},

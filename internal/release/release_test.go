@@ -42,7 +42,7 @@ func TestFind(t *testing.T) {
 
 func TestLastRecorded(t *testing.T) {
 	for name, want := range map[string]string{
-		"1.4.1": "1.4.1", "2.5.5": "2.5.2", "3.2.2": "3.2.2", "3.2.4": "3.2.2", "3.3.0": "3.3.0-SNAPSHOT",
+		"1.4.1": "1.4.1", "2.5.4": "2.5.2", "3.2.2": "3.2.2", "3.2.3": "3.2.2", "3.3.0": "3.3.0-SNAPSHOT",
 	} {
 		if r, _ := Find(name); r.LastRecorded().Version != want {
 			t.Errorf("%s: expected %s, found %s", name, want, r.LastRecorded().Version)
@@ -71,7 +71,7 @@ func TestOnlySuffixesOfNacosAreOfficial(t *testing.T) {
 
 func TestRanges(t *testing.T) {
 	for text, want := range map[string]string{
-		"2.5.0..2.5.5": "2.5.0–2.5.2 and presumably up to 2.5.5", "3.2.3..3.2.4": "presumably 3.2.3–3.2.4",
+		"2.5.0..2.5.4": "2.5.0–2.5.2 and presumably up to 2.5.4", "2.5.3..2.5.4": "presumably 2.5.3–2.5.4",
 		"2.5.1": "2.5.1", "..2.0.3": "1.4.1–2.0.3", "2.4.0..": "2.4.0 and later", "2.0..2.2": "2.0.0–2.2.4",
 		"": "", "..": "", "2.4": "", "2.5.1..2.3.0": "", "2.2.9": "", "2.0..x": "",
 	} {

@@ -63,7 +63,7 @@ var table = []Release{
 	{Version: "2.5.2", Line: "2.5", Recorded: true, FromFork: true},
 	{Version: "2.5.3", Line: "2.5"},
 	{Version: "2.5.4", Line: "2.5"},
-	{Version: "2.5.5", Line: "2.5"},
+	{Version: "2.5.5", Line: "2.5", Recorded: true},
 	{Version: "3.0.0", Line: "3.0", Recorded: true},
 	{Version: "3.0.1", Line: "3.0", Recorded: true},
 	{Version: "3.0.2", Line: "3.0", Recorded: true},
@@ -75,11 +75,12 @@ var table = []Release{
 	{Version: "3.2.1", Line: "3.2", Recorded: true, FromFork: true},
 	{Version: "3.2.2", Line: "3.2", StandsForLine: true, Recorded: true, FromFork: true, Compacts: true},
 	{Version: "3.2.3", Line: "3.2"},
-	{Version: "3.2.4", Line: "3.2"},
+	{Version: "3.2.4", Line: "3.2", Recorded: true},
 	// This build is three months older than 3.3.0. It is also older than 3.2.4, and lacks the fixes of that release.
 	{Version: "3.3.0-SNAPSHOT", Line: "3.3", Recorded: true, FromFork: true, Preview: true},
 	{Version: "3.3.0", Line: "3.3", StandsForLine: true},
 	{Version: "3.3.1", Line: "3.3"},
+	{Version: "3.3.2", Line: "3.3", Recorded: true},
 }
 
 // All returns the known releases, oldest first.

@@ -226,7 +226,7 @@ func TestTheStepTo33(t *testing.T) {
 }
 
 func TestRulesWithoutARunSaySo(t *testing.T) {
-	expectPlan(t, Deployment{}, "3.2.2", "3.2.4", "", "no run has confirmed it")
+	expectPlan(t, Deployment{}, "3.2.2", "3.3.0", "", "no run has confirmed it")
 	expectPlan(t, Deployment{}, "3.1.1", "3.2.2", "", "!no run has confirmed it")
 }
 

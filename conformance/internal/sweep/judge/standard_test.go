@@ -34,7 +34,7 @@ func TestWhichRecordingsHold(t *testing.T) {
 		{Subject{Release: "2.5.1", MayDiffer: true}, "2.5.1", testcase.SeriousDifferences},
 		{Subject{Release: "2.3.2"}, "2.2.3 and 2.5.1", testcase.AllDifferences},
 		{Subject{Release: "2.1.2"}, "2.0.4 and 2.2.3", testcase.SeriousDifferences},
-		{Subject{Release: "2.5.5"}, "2.5.1", testcase.SeriousDifferences},
+		{Subject{Release: "2.5.4"}, "2.5.1", testcase.SeriousDifferences},
 		{Subject{Release: "3.3.0-SNAPSHOT"}, "3.3.0-SNAPSHOT", testcase.AllDifferences},
 		{Subject{Release: "3.3.0"}, "3.3.0-SNAPSHOT", testcase.SeriousDifferences},
 		{Subject{Release: "1.4.1"}, "1.4.8", testcase.NoDifferences},
