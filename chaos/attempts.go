@@ -59,17 +59,14 @@ func (o Options) recordOnce(ctx context.Context, s scenario.Scenario, rec *engin
 		r.Period = cmp.Or(o.Period, DefaultPeriod)
 		err := r.runOnCluster(ctx, name)
 		if r.notPrepared == nil || ctx.Err() != nil {
-			if len(r.crashes) > 0 { // no overload explains a crash
-				return "", err
-			}
-			return r.undecided, err
+			return r.unlessCrashed(r.undecided), err
 		}
 
 		reason := strings.Join(append([]string{r.notPrepared.Error()}, r.crashes...), "\n")
 		switch {
 		case invariant.Overload(&history.History{Lateness: r.lateness}) != "":
 			rec.Fact(history.EventNotPrepared, reason)
-			return reason, nil
+			return r.unlessCrashed(reason), nil
 		case !r.canReplace:
 			return "", engine.Untestable("%s", reason)
 		}
@@ -77,6 +74,14 @@ func (o Options) recordOnce(ctx context.Context, s scenario.Scenario, rec *engin
 		rec.Fact(history.EventReplaced, reason)
 		r.ShowProgress("replacing a cluster that has failed its start: " + strings.ReplaceAll(reason, "\n", "; "))
 	}
+}
+
+// unlessCrashed drops a reason to repeat the scenario if a node has printed a crash, which no overload explains.
+func (r *runner) unlessCrashed(reason string) string {
+	if len(r.crashes) > 0 {
+		return ""
+	}
+	return reason
 }
 
 // runOnCluster takes a cluster from the pool, and gives it back.
@@ -109,7 +114,7 @@ func (r *runner) runOnCluster(ctx context.Context, name string) error {
 	stopMeasuring() // the start of servers keeps any machine busy
 	stopMeasuring = r.measureLateness()
 
-	needsVerdict := !isUpgrade(r.scenario) && (r.Finished != nil || r.clusters.supply.Reuses)
+	needsVerdict := !isUpgrade(r.scenario) && (r.Finished != nil || r.Supply != nil)
 	if needsVerdict {
 		r.rec.KeepEvents()
 	}

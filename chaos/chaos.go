@@ -106,6 +106,8 @@ const (
 // Plan returns what Run will do. It fails if the selection matches nothing. Without a cluster, it plans for three nodes that can
 // have every fault.
 func Plan(o Options) (*engine.Plan[cluster.Cluster], error) {
+	o.gate = cmp.Or(o.gate, &gate{})
+
 	var suites []engine.Suite[cluster.Cluster]
 	for _, s := range o.Scenarios {
 		if isUpgrade(s) && o.Watcher == nil {

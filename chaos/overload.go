@@ -22,8 +22,8 @@ const mostRepeated = 4
 // judgement is the result of an invariant in a scenario.
 type judgement struct {
 	invariant.Result
-	// mayBeLoss is true if an overload has left undecided whether data is lost. A second run could miss that loss.
-	mayBeLoss bool
+	// mayBeSevere is true if an overload has left a severe violation undecided. A second run could miss that violation.
+	mayBeSevere bool
 }
 
 // judge evaluates an invariant. A violation that is a known failure stays one on an overloaded machine: the run passes whether the
@@ -46,12 +46,19 @@ func judge(i invariant.Invariant, scenario string, h *history.History, line stri
 		return judgement{Result: failure}
 	}
 
-	isLastingHarm := func(s reports.Symptom) bool { return s.IsLasting && !decision.IsRepeatable(c.ID, []reports.Symptom{s}) }
-	return judgement{Result: result, mayBeLoss: isLoss(c) || slices.ContainsFunc(unknown, isLastingHarm)}
+	unknown = slices.DeleteFunc(unknown, func(s reports.Symptom) bool { return isPassingGap(i, s) })
+	return judgement{Result: result, mayBeSevere: isLoss(c) || (len(unknown) > 0 && !decision.IsRepeatable(c.ID, unknown))}
+}
+
+// isPassingGap reports whether a live instance was missing or unhealthy for a while. That is severe on a quiet machine, but it is also
+// the first effect of an overload, which delays the heartbeats of the clients.
+func isPassingGap(i invariant.Invariant, s reports.Symptom) bool {
+	isGap := s.Code == string(history.Missing) || s.Code == string(history.NotHealthy)
+	return i.Name == "live-instances" && isGap && !s.IsLasting
 }
 
 // reasonToRepeat returns the violations that only an overload keeps from being a result, or "" if a second run must not replace this one.
-func reasonToRepeat(checks []reports.CheckResult, mayHaveLoss bool) string {
+func reasonToRepeat(checks []reports.CheckResult, mayBeSevere bool) string {
 	var reasons []string
 	for _, c := range checks {
 		if c.Verdict == reports.Fail && c.Expectation.Status == reports.Unexpected {
@@ -62,7 +69,7 @@ func reasonToRepeat(checks []reports.CheckResult, mayHaveLoss bool) string {
 		}
 	}
 
-	if mayHaveLoss {
+	if mayBeSevere {
 		return ""
 	}
 	return strings.Join(reasons, "\n")

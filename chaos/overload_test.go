@@ -67,20 +67,30 @@ func TestAScenarioThatAnOverloadHasSpoiledRunsOnceMore(t *testing.T) {
 	}
 }
 
-func TestAScenarioThatMayHaveLostDataIsNotRepeated(t *testing.T) {
-	t.Parallel()
-	losesData := threeNodes
-	losesData.Defect = func(b *behaviour.Behaviour) { b.Cluster.AppliesMissedWrites = false }
+func TestAScenarioWithASevereViolationIsNotRepeated(t *testing.T) {
+	for _, row := range []struct {
+		scenario, invariant string
+		defect              func(*behaviour.Behaviour)
+	}{
+		{"partition-leader", "persistent-instances", func(b *behaviour.Behaviour) { b.Cluster.AppliesMissedWrites = false }},
+		{"steady", "unchanged", func(b *behaviour.Behaviour) { b.Cluster.SyncsAttributes = false }},
+	} {
+		t.Run(row.invariant, func(t *testing.T) {
+			t.Parallel()
+			servers := threeNodes
+			servers.Defect = row.defect
 
-	run, verdicts := runOnSupplyWith(t, func(o *chaos.Options) {
-		o.Scenarios = []scenario.Scenario{shipped(t, "partition-leader")}
-		o.Select = []string{"chaos.persistent-instances"}
-		overloadedUntil(1, o)
-	}, losesData)
+			run, verdicts := runOnSupplyWith(t, func(o *chaos.Options) {
+				o.Scenarios = []scenario.Scenario{shipped(t, row.scenario)}
+				o.Select = []string{"chaos." + row.invariant}
+				overloadedUntil(1, o)
+			}, servers)
 
-	g := NewWithT(t)
-	g.Expect(verdicts).To(HaveExactElements(ContainSubstring("inconclusive: persistent-instances")))
-	g.Expect(run.Exit).To(Equal(reports.ExitInconclusive))
+			g := NewWithT(t)
+			g.Expect(verdicts).To(HaveExactElements(ContainSubstring("inconclusive: " + row.invariant)))
+			g.Expect(run.Exit).To(Equal(reports.ExitInconclusive))
+		})
+	}
 }
 
 func TestAKnownFailureStaysOneOnAnOverloadedMachine(t *testing.T) {

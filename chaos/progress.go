@@ -53,8 +53,8 @@ func (r *runner) finish() (isSound bool) {
 		return false
 	}
 
-	checks, mayHaveLoss := r.evaluate(h)
-	r.undecided = reasonToRepeat(checks, mayHaveLoss)
+	checks, mayBeSevere := r.evaluate(h)
+	r.undecided = reasonToRepeat(checks, mayBeSevere)
 	v := Verdict{Scenario: r.scenario.Name, Cluster: r.Cluster}
 	hasLostData := false
 	hasDoubt := false
@@ -85,7 +85,7 @@ func (r *runner) finish() (isSound bool) {
 }
 
 // evaluate returns the results of the selected invariants. Their evidence has only the time of the violation.
-func (r *runner) evaluate(h *history.History) (checks []reports.CheckResult, mayHaveLoss bool) {
+func (r *runner) evaluate(h *history.History) (checks []reports.CheckResult, mayBeSevere bool) {
 	for _, i := range invariant.All() {
 		c := reports.CheckResult{Requirement: "chaos." + i.Name, Area: r.scenario.Name}
 		c.ID = c.Requirement + "." + c.Area
@@ -94,7 +94,7 @@ func (r *runner) evaluate(h *history.History) (checks []reports.CheckResult, may
 		}
 
 		result := judge(i, c.Area, h, r.line(), r.gate.expectations)
-		mayHaveLoss = mayHaveLoss || result.mayBeLoss
+		mayBeSevere = mayBeSevere || result.mayBeSevere
 		c.Verdict = result.Verdict
 		c.Reason = result.Reason
 		c.Obstacle = result.Obstacle
@@ -107,7 +107,7 @@ func (r *runner) evaluate(h *history.History) (checks []reports.CheckResult, may
 	}
 
 	decision.Apply(r.gate.expectations, checks)
-	return checks, mayHaveLoss
+	return checks, mayBeSevere
 }
 
 func (g *gate) selects(check string) bool {

@@ -942,11 +942,20 @@ requirements:
                   read: [get-config, get-tagged, poll]
                   wrong: [missing]
                   lasts: to-the-end
+              # The node clears the files of gray releases later than the others, so it can hide only those.
+              - code: hidden-after-start
+                where:
+                  data: [gray-releases]
+                  fault: [restart]
+                  written: [before, during]
+                  given: [on-line-2.5, began-after-start]
+                  read: [get-tagged]
+                  wrong: [missing]
+                  lasts: to-the-end
         sources:
-          - measured on 2.5.1
-          - the source of 2.3.0 to 2.5.2, where DumpService clears the files of the cache, and ConfigCacheService writes only a changed content
+          - measured on 2.5.1 and 2.5.5
+          - the source of 2.3.0 to 2.5.5, where DumpService clears the files of the cache, and ConfigCacheService writes only a changed content
           - the source of 2.5.1, where EmbeddedDumpService does that once there is a leader, and so while each starting node replays its log
-          - the source of 2.5.5
       - id: not-found-during-change
         versions: [3.0.0..]
         simulatedIn: []

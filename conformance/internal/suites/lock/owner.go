@@ -3,8 +3,6 @@ package lock
 import (
 	"time"
 
-	"github.com/onsi/gomega/types"
-
 	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/match"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/suites"
@@ -104,7 +102,7 @@ func renewal() scenario {
 const notification = "LockNotificationRequest"
 
 // notified matches if the client gets a notification that the lock is available for its owner after the step.
-func notified(client, owner, since string) types.GomegaMatcher {
+func notified(client, owner, since string) *match.MessageMatcher {
 	return match.ReceiveMessage(client+"."+notification).Since(since).Where("with AVAILABLE for the owner "+owner, func(a match.Answer) bool {
 		return a.JSON()["notificationType"] == wire.LockAvailable && a.JSON()["owner"] == owner
 	})
@@ -153,6 +151,6 @@ func disconnection() scenario {
 			s.WatchEvery(retryInterval, patience, func() bool { return b.acquire("acquire") })
 			b.release("end")
 		},
-		Checks: []suites.Check{expect("ends-with-connection", granted("a.acquire"), denied("b.held"), freed("a.closed"))},
+		Checks: []suites.Check{expect("ends-with-connection", granted("a.acquire"), denied("b.held"), freed("b.acquire", "a.closed"))},
 	}
 }

@@ -82,9 +82,9 @@ func denied(step string) types.GomegaMatcher {
 	return match.HaveResponse(step).Satisfying("the result false", func(a match.Answer) bool { return a.Acknowledged() && !isGranted(a.Answer) })
 }
 
-// freed matches if the client b gets the lock within the window after the step.
-func freed(since string) types.GomegaMatcher {
-	return match.ReceiveMessage("b.acquire").Since(since).Reporting("the lock was free").
+// freed matches if one of the requests with a name gets the lock within the window after a step.
+func freed(request, since string) types.GomegaMatcher {
+	return match.ReceiveMessage(request).Since(since).Reporting("the lock was free").
 		Where("with the result true", func(a match.Answer) bool { return isGranted(a.Answer) })
 }
 
@@ -155,6 +155,6 @@ func expiry(requirement string, asked, effective time.Duration) scenario {
 			s.WatchEvery(retryInterval, effective+margin, func() bool { return b.acquire("acquire", "lock", lease) })
 			b.release("end", "lock")
 		},
-		Checks: []suites.Check{expect(requirement, freed("a.acquire"))},
+		Checks: []suites.Check{expect(requirement, freed("b.acquire", "a.acquire"))},
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/onsi/gomega/types"
 
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/client"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/match"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/suites"
@@ -67,14 +68,15 @@ func endOfLease() scenario {
 			// asks again after each notification, and only then.
 			deadline := start.Add(briefTime + patience)
 			for count := 1; b.AwaitCount(notification, count, deadline.Sub(s.Now())); count++ {
-				if b.wait("acquire", true) || s.Now().After(deadline) {
+				if b.wait("retry", true) || s.Now().After(deadline) {
 					break
 				}
 			}
 			b.release("end")
 		},
 		Checks: []suites.Check{
-			expect("waiter-follows-lease", denied("b.wait"), freed("a.acquire")),
+			expect("waiter-follows-lease", denied("b.wait"),
+				notified("b", "second", "a.acquire").Within(engine.Window{Until: briefTime + patience}), freed("b.retry", "a.acquire")),
 		},
 	}
 }
