@@ -315,7 +315,7 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 				byRead("get-config"), afterWrites("publish", "delete-config"), differingIn("content"),
 				func(e *examination, f *readback.Finding) {
 					afterWrites("publish-tagged")(e, f)
-					inHistory()(e, f) // after a restart, hidden-after-start would explain it
+					inHistory(fault(cluster.Pause))(e, f) // after a restart, hidden-after-start would explain it
 				},
 				func(e *examination, f *readback.Finding) {
 					afterWrites("publish-tagged")(e, f)

@@ -946,6 +946,7 @@ requirements:
               - code: hidden-after-start
                 where:
                   data: [gray-releases]
+                  lastWrite: [publish-tagged]
                   fault: [restart]
                   written: [before, during]
                   given: [on-line-2.5, began-after-start]
