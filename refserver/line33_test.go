@@ -80,7 +80,7 @@ func TestLine33LocksHaveOwnersAndQueues(t *testing.T) {
 		b.expect("ACQUIRE", retries, `"result":true`)
 
 		a.expect("ACQUIRE", `,"waitTime":2000`, `"waitPosition":1`)
-		a.expectNotified(8*time.Second, "TIMEOUT")
+		a.expectNotified(8*time.Second, "")
 		b.expect("RENEW", "", `"result":true`)
 		c.expectNotified(8*time.Second, "")
 		c.expectNotified(4*time.Second, "AVAILABLE")

@@ -31,9 +31,9 @@ func TestListOfPlan(t *testing.T) {
 func TestListsSayWhatNoRunHasConfirmed(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct{ args, has, lacks string }{
-		{"defects --line 3.2.0", "The manual says that 3.2.4 fixes it; no run has confirmed that.", "form-lost-in-distro-filter"},
+		{"defects --line 3.2.0", "The source suggests that 3.3.1 fixes it; no run has confirmed that.", "form-lost-in-distro-filter"},
 		{"defects --line 3.2", "form-lost-in-distro-filter", "list-without-cluster-incomplete"},
-		{"changes 3.2.2 3.2.4", "Defects whose fix no run has confirmed", "Defects fixed, or gone"},
+		{"changes 3.2.2 3.2.3", "Defects whose fix no run has confirmed", "Defects fixed, or gone"},
 		{"changes 3.2.0 3.2.1", "Defects fixed, or gone", "no run has confirmed"},
 	} {
 		r := run(t, strings.Fields("list "+test.args)...)

@@ -530,6 +530,7 @@ requirements:
       - id: deleted-user-keeps-access
         severe: true
         versions: [1.4..3.3.1]
+        simulatedIn: ["1.4", "2.0", "2.2", "2.5", "3.0", "3.2", "3.3"]
         only: [authentication]
         effect: A deleted user keeps its roles, and its token works until it expires. Delete the roles first.
         checks: [request]

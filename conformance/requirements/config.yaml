@@ -713,6 +713,7 @@ requirements:
       - id: export-loses-tags
         severe: true
         versions: [1.4.2..3.3.1]
+        simulatedIn: ["1.4", "2.0", "2.2", "2.5", "3.0", "3.2", "3.3"]
         effect: An export and an import lose the tags of configurations. Since 2.5.2 an archive over v1 has them, but no import stores them.
         checks: [v1, v3]
         sources: [nacos b42c4a26be]

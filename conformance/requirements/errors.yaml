@@ -175,6 +175,7 @@ requirements:
         sources: ["nacos 3.0.3 core/auth/AbstractWebAuthFilter.java:137", measured on 3.1.1]
       - id: error-pages-lack-message
         versions: [3.3.0-SNAPSHOT..3.3.1]
+        simulatedIn: ["3.3"]
         effect: Error pages have no message, because Spring Boot 4 ignores the property server.error.include-message.
         checks: [v3]
         alsoFails: [naming.lifecycle.metadata-syntax-text.v3]

@@ -52,6 +52,7 @@ requirements:
     defects:
       - id: locks-need-no-login
         versions: [3.0..3.3.0]
+        simulatedIn: ["3.0", "3.2", "3.3"]
         fixSource: The source suggests
         only: [authentication]
         effect: With authentication on, anybody can acquire and release any lock.
