@@ -151,7 +151,7 @@ func lockMutants() []Mutant {
 			ofLine(behaviour.Line33).mustFail("never", "waiter-follows-lease.grpc"),
 		mutant("lock.endless-wait", "The wait time of a client never ends.",
 			rewriting(inRequest(locks, `"waitTime":\d+`, `"waitTime":9000000`))).
-			ofLine(behaviour.Line33).mustFail("never", "wait-ends.grpc"),
+			ofLine(behaviour.Line33).mustFail("wrong-body", "wait-ends.grpc"),
 	}
 }
 
