@@ -106,7 +106,7 @@ func (r *runner) runOnCluster(ctx context.Context, name string) error {
 		// A pipeline often starts the servers of --target just before the run, so each cluster counts as new in its first scenario.
 		r.awaitLoadOfNewCluster(ctx)
 
-		// The first requests cost a JVM as much as its start. Beside another start, the cluster would miss its limits without any fault.
+		// The first requests make a JVM load and compile much code, so they take a turn like a start.
 		r.endWarmUp = r.clusters.takeTurn(ctx)
 		defer r.endWarmUp()
 	}

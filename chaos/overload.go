@@ -13,7 +13,7 @@ import (
 
 // This file decides what becomes of the violations that an overloaded test machine may have caused.
 //
-// The run itself is the usual cause of an overload: one cluster starts while another has a fault. So such a scenario runs once more,
+// The run itself can cause an overload, as when one cluster starts while another has a fault. So a spoiled scenario runs once more,
 // while no other scenario runs.
 
 // mostRepeated is the number of scenarios that run once more. A machine that spoils more of them is too busy for any run.
@@ -46,18 +46,18 @@ func judge(i invariant.Invariant, scenario string, h *history.History, line stri
 		return judgement{Result: failure}
 	}
 
-	unknown = slices.DeleteFunc(unknown, func(s reports.Symptom) bool { return isPassingGap(i, s) })
+	unknown = slices.DeleteFunc(unknown, func(s reports.Symptom) bool { return isTemporaryGap(i, s) })
 	return judgement{Result: result, mayBeSevere: isLoss(c) || (len(unknown) > 0 && !decision.IsRepeatable(c.ID, unknown))}
 }
 
-// isPassingGap reports whether a live instance was missing or unhealthy for a while. That is severe on a quiet machine, but it is also
+// isTemporaryGap reports whether a live instance was missing or unhealthy for a while. That is severe on a quiet machine, but it is also
 // the first effect of an overload, which delays the heartbeats of the clients.
-func isPassingGap(i invariant.Invariant, s reports.Symptom) bool {
+func isTemporaryGap(i invariant.Invariant, s reports.Symptom) bool {
 	isGap := s.Code == string(history.Missing) || s.Code == string(history.NotHealthy)
 	return i.Name == "live-instances" && isGap && !s.IsLasting
 }
 
-// reasonToRepeat returns the violations that only an overload keeps from being a result, or "" if a second run must not replace this one.
+// reasonToRepeat describes the violations that an overload has made inconclusive. It returns "" if a second run must not replace this one.
 func reasonToRepeat(checks []reports.CheckResult, mayBeSevere bool) string {
 	var reasons []string
 	for _, c := range checks {
@@ -75,7 +75,7 @@ func reasonToRepeat(checks []reports.CheckResult, mayBeSevere bool) string {
 	return strings.Join(reasons, "\n")
 }
 
-// reasonsOfEvent returns a line for each time that a scenario has begun again for the cause that an event names.
+// reasonsOfEvent returns a line with the scenario and the reason for each event of a name, such as history.EventReplaced.
 func reasonsOfEvent(name, scenario string, events []reports.Event) (reasons []string) {
 	for _, e := range events {
 		if e.Kind != reports.KindFact || e.Name != name {

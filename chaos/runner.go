@@ -58,7 +58,7 @@ type runner struct {
 	notPrepared error
 	lateness    history.Lateness
 	crashes     []string
-	// undecided is what a second run on a quiet machine should decide, or "".
+	// undecided describes the violations that a second run on a quiet machine should decide. It is empty if there are none.
 	undecided string
 }
 

@@ -121,7 +121,7 @@ type series struct{ actor, subject string }
 
 func (e Entry) series() series { return series{e.Actor(), e.Name} }
 
-// OnLastCluster returns the events of a scenario without the events on clusters that have failed their start.
+// OnLastCluster returns the events of a scenario since it last began again, after a failed start or an overload.
 func OnLastCluster(events []reports.Event) []reports.Event {
 	for i, e := range slices.Backward(events) {
 		if e.Kind == reports.KindFact && (e.Name == EventReplaced || e.Name == EventRepeated) {
