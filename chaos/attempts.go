@@ -136,9 +136,9 @@ func (r *runner) runOnCluster(ctx context.Context, name string) error {
 }
 
 // shortenRaftLog keeps the writes of earlier scenarios out of the next start of a node with embedded storage. If that node replays
-// them for more than 2 s, its first query can fail, and Nacos then has a deadlock. The scenario alone would not reproduce that.
+// them for more than 2 s, its first query can fail, and Nacos then hangs or ends. The scenario alone would not reproduce that.
 func shortenRaftLog(ctx context.Context, c cluster.Cluster) {
-	harm.Compact(ctx, fixtures.HTTPOptionsOf(c.Nodes())) // it asks only some releases; the others keep their longer log
+	harm.CompactDisposable(ctx, fixtures.HTTPOptionsOf(c.Nodes()))
 }
 
 func (r *runner) recordLateness(l history.Lateness) {

@@ -39,6 +39,8 @@ type runner struct {
 	lost bool
 	// nodesMayHang is set while a node that does not start gets a second start.
 	nodesMayHang bool
+	// startDeadline is the time until which the run waits for nodes that are starting.
+	startDeadline time.Time
 	// removed are the nodes that have not started since they were taken out of the member lists.
 	removed []int
 	// upgraded has the version of each node after its last upgrade.
@@ -276,7 +278,7 @@ func (r *runner) step(ctx context.Context, s scenario.Step, f cluster.Fault) (er
 	if problem != nil {
 		recorded.Err = problem.Error()
 	} else if (f.Kind.OfNodes() || len(s.During) > 0) && !slices.ContainsFunc(r.active, hindersStart) {
-		recorded.Deadlocked = r.awaitNodes(ctx)
+		r.awaitNodes(ctx, &recorded)
 	}
 	if f.Kind == cluster.Upgrade && problem == nil {
 		recorded.Effect = r.versions(ctx, f)

@@ -9,6 +9,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -24,30 +26,30 @@ const (
 	threadDumpPeriod = 10 * time.Second
 )
 
-// awaitNodes waits until all nodes answer, and returns those that had a deadlock. The invariants report both kinds of failure.
-func (r *runner) awaitNodes(ctx context.Context) (withDeadlock []int) {
+// awaitNodes waits until all nodes answer after a fault, and adds the starts that have failed to it. The invariants report those starts,
+// and the nodes that have not come back.
+func (r *runner) awaitNodes(ctx context.Context, f *history.Fault) {
 	began := time.Now()
-	deadline := began.Add(r.Wait)
+	r.startDeadline = began.Add(r.Wait)
+
 	for node := range r.size() {
-		why := r.awaitNode(ctx, node, began, deadline)
+		why := r.awaitNode(ctx, node, began, f)
 		if why == deadlocked {
-			withDeadlock = append(withDeadlock, node)
+			f.Deadlocked = append(f.Deadlocked, node)
 		}
 
 		if note := r.reasonToStartAgain(node, why); note != "" {
 			r.startAgain(ctx, node, note)
-			deadline = time.Now().Add(r.Wait)
-			why = r.awaitNode(ctx, node, time.Now(), deadline)
+			why = r.awaitNode(ctx, node, time.Now(), f)
 		}
 
 		if why != "" {
 			r.giveUp(node, why)
-			return withDeadlock
+			return
 		}
 	}
 
 	r.hindered = nil
-	return withDeadlock
 }
 
 // reasonToStartAgain returns a sentence if an operator or a service manager would start a node once more, or "".
@@ -79,6 +81,7 @@ func (r *runner) startAgain(ctx context.Context, node int, note string) {
 		note += " That failed: " + err.Error()
 	}
 	r.rec.Fact(history.EventNote, note)
+	r.startDeadline = time.Now().Add(r.Wait)
 }
 
 func (r *runner) giveUp(node int, why string) {
@@ -95,7 +98,7 @@ func (r *runner) giveUp(node int, why string) {
 }
 
 // awaitNode returns why a node will not answer. It returns "" if the node answers, or if ctx ends.
-func (r *runner) awaitNode(ctx context.Context, node int, started, deadline time.Time) string {
+func (r *runner) awaitNode(ctx context.Context, node int, started time.Time, f *history.Fault) string {
 	nextDump := started.Add(firstThreadDump)
 
 	for tries := 0; !r.workload.Answers(ctx, node) && workload.Sleep(ctx, DefaultPeriod); tries++ {
@@ -103,7 +106,7 @@ func (r *runner) awaitNode(ctx context.Context, node int, started, deadline time
 			r.ShowProgress(fmt.Sprintf("waiting up to %s for %s", reports.Duration(r.Wait), history.NodeName(node)))
 		}
 
-		why := r.ended(ctx, node)
+		why := r.restartAfterMissedElections(ctx, f)[node]
 		if why == "" && isUpgrade(r.scenario) {
 			why = r.stoppedRaft(ctx, node)
 		}
@@ -114,11 +117,30 @@ func (r *runner) awaitNode(ctx context.Context, node int, started, deadline time
 		if why != "" {
 			return why
 		}
-		if time.Now().After(deadline) {
+		if time.Now().After(r.startDeadline) {
 			return timedOut
 		}
 	}
 	return ""
+}
+
+// restartAfterMissedElections starts each node again that has missed an election, as a service manager would. It looks at all nodes, because
+// the node that the run waits for may need them for a majority. It returns how each other node has ended, or "" if it runs.
+//
+// It starts no node of an upgrade, where a node that needs a second start is a result.
+func (r *runner) restartAfterMissedElections(ctx context.Context, f *history.Fault) (ends []string) {
+	for node := range r.size() {
+		status := r.ended(ctx, node)
+		missed := lists.Filter(f.MissedElection, func(other int) bool { return other == node })
+
+		if launch.HasMissedElection(status) && len(missed) < launch.MostMissedElections && !isUpgrade(r.scenario) {
+			f.MissedElection = append(f.MissedElection, node)
+			r.startAgain(ctx, node, fmt.Sprintf("Node %d ended in its start, because it knew no leader of Raft yet, and was started again.", node))
+			status = ""
+		}
+		ends = append(ends, status)
+	}
+	return ends
 }
 
 // ended returns how the process of a node has ended, if the cluster knows that it has.

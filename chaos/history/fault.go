@@ -20,6 +20,8 @@ type Fault struct {
 	Certain bool `json:"certain,omitempty"`
 	// Deadlocked are the nodes whose start after the fault has ended in a deadlock. They have got a second start.
 	Deadlocked []int `json:"deadlocked,omitempty"`
+	// MissedElection has a node for each start after the fault that has ended because the node knew no leader. It was started again.
+	MissedElection []int `json:"missedElection,omitempty"`
 	// Err is why the fault could not be injected or undone.
 	Err string `json:"err,omitempty"`
 

@@ -24,6 +24,8 @@ const (
 	EmptyAfterStart = "empty-after-start"
 	// DeadlockInStart means that a thread dump has shown the known deadlock of a starting node, and that its second start has worked.
 	DeadlockInStart = "deadlock-in-start"
+	// NoLeaderInStart means that a starting node has ended because it knew no leader of Raft, and that a further start has worked.
+	NoLeaderInStart = "no-leader-in-start"
 )
 
 // The reason codes of rules that a run treats in their own way.
@@ -130,25 +132,29 @@ func (r rule) findWithCauses(e examination) *Result {
 	return result
 }
 
-// withoutDeadlocks returns the rule that also forbids a deadlock in the start of a node. The other violations come first.
-func (r rule) withoutDeadlocks() rule {
+// withoutFailedStarts returns the rule that also forbids a start that had to be repeated. The other violations come first.
+func (r rule) withoutFailedStarts() rule {
 	find := r.find
 	r.find = func(e examination) *Result {
-		result := find(e)
-
-		at := slices.IndexFunc(e.Faults, func(f history.Fault) bool { return len(f.Deadlocked) > 0 })
-		if at < 0 {
-			return result
-		}
-
-		if result == nil {
-			f := e.Faults[at]
-			result = violation(DeadlockInStart, []*reports.Event{f.Event},
-				"%s had a deadlock in its start after the %s, and answered only after a second start", history.NodeName(f.Deadlocked[0]), f)
-			result.isTimeless = true
-		}
-		result.Symptoms = append(result.Symptoms, reports.Symptom{Code: DeadlockInStart})
-		return result
+		result := e.withFailedStart(find(e), DeadlockInStart, "had a deadlock", func(f history.Fault) []int { return f.Deadlocked })
+		return e.withFailedStart(result, NoLeaderInStart, "found no leader of Raft", func(f history.Fault) []int { return f.MissedElection })
 	}
 	return r
+}
+
+// withFailedStart adds one kind of failed start to a result, which may be nil.
+func (e examination) withFailedStart(result *Result, code, what string, nodesOf func(history.Fault) []int) *Result {
+	at := slices.IndexFunc(e.Faults, func(f history.Fault) bool { return len(nodesOf(f)) > 0 })
+	if at < 0 {
+		return result
+	}
+
+	if result == nil {
+		f := e.Faults[at]
+		result = violation(code, []*reports.Event{f.Event},
+			"%s %s in its start after the %s, and answered only after a further start", history.NodeName(nodesOf(f)[0]), what, f)
+		result.isTimeless = true
+	}
+	result.Symptoms = append(result.Symptoms, reports.Symptom{Code: code})
+	return result
 }

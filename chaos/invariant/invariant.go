@@ -215,7 +215,7 @@ func All() []Invariant {
 			Description: "Reads and writes of clients succeed at every running node.",
 			Violation:   "Requests of clients fail at a node that should be running",
 			Kinds:       slices.Concat(ofClients, []history.Kind{history.Locks, history.Requests, history.Metadata, history.Namespaces, history.Accounts}),
-			rule:        beyondLimits(failingClient).withoutDeadlocks(),
+			rule:        beyondLimits(failingClient).withoutFailedStarts(),
 		},
 		{
 			Name: ReadBack, Level: reports.Must, Tier: "complete",

@@ -53,7 +53,7 @@ for-good is to-the-end, although the run has [changed the service](read-back.md#
 
 Any server gets the reason code of a rule that covers its violation. That code excuses only an official release with the defect.
 A release that nobody has examined is presumed to have the defects of the release before it.
-Three codes have no signature, because [their invariants give them](chaos-rules.md#what-a-known-defect-excuses).
+Some codes have no signature, because [their invariants give them](chaos-rules.md#what-a-known-defect-excuses).
 
 | defect | releases | scenario that can show it | invariant | reason code | where |
 |---|---|---|---|---|---|

@@ -865,6 +865,20 @@ requirements:
               - code: deadlock-in-start
         workaround: Let each node write a Raft snapshot before it restarts. Restart a node that hangs; that can take several attempts.
         sources: [thread dumps of 2.5.1, "ConfigOpFailureAspect, which came with 2.3.0 (9561db324d) and is the same in 2.5.5"]
+      - id: start-ends-without-leader
+        versions: [2.0..2.2, 3.0..]
+        only: [cluster, embedded-storage]
+        simulatedIn: []
+        effect: >-
+          With embedded storage, a node ends in its start with "did not find the Leader node" if its first query fails.
+          That can happen while the node replays a long Raft log.
+        scenario: kill
+        chaos:
+          - checks: [chaos.availability]
+            symptoms:
+              - code: no-leader-in-start
+        workaround: Let each node write a Raft snapshot before it restarts, and let a service manager start a node again that has ended.
+        sources: [measured on 2.0.4 and 3.3.2, "the source of 2.0.4 to 3.3.2, where EmbeddedDumpService does not retry after that error"]
       - id: notifications-end-with-node
         versions: [1.4..2.2]
         only: [cluster, mysql]

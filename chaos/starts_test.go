@@ -2,7 +2,7 @@ package chaos_test
 
 import (
 	"context"
-
+	"slices"
 	"testing"
 	"time"
 
@@ -58,6 +58,55 @@ func TestANodeInADeadlockFailsOneCheckAndStartsAgain(t *testing.T) {
 
 			expectVerdict(t, run, "availability", reports.Fail, row.code)
 			if row.code == invariant.DeadlockInStart {
+				NewWithT(t).Expect(run.Checks).NotTo(ContainElement(HaveField("Verdict", reports.Inconclusive)))
+				expectVerdict(t, run, "members", reports.Pass, "")
+			}
+		})
+	}
+}
+
+// ending is a cluster whose killed node ends in its first starts.
+type ending struct {
+	deadlocking
+	status string
+	killed []int
+}
+
+func (c *ending) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, error) {
+	c.killed = f.Nodes
+	return c.deadlocking.Inject(ctx, f)
+}
+
+func (c *ending) Ended(_ context.Context, node int) string {
+	if c.failedStarts >= 0 && slices.Contains(c.killed, node) {
+		return c.status
+	}
+	return ""
+}
+
+func (*ending) Usage(context.Context, int) cluster.Usage { return cluster.Usage{} }
+
+func TestANodeThatHasMissedAnElectionFailsOneCheckAndStartsAgain(t *testing.T) {
+	const noLeader = "The Raft Group [nacos_config] did not find the Leader node"
+
+	for name, row := range map[string]struct {
+		status       string
+		failedStarts int
+		code         string
+	}{
+		"once":          {noLeader, 1, invariant.NoLeaderInStart},
+		"twice":         {noLeader, 2, invariant.NoLeaderInStart},
+		"three times":   {noLeader, 3, "unavailable"},
+		"another cause": {"FileNotFoundException", 1, "unavailable"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			run := simulate(t, threeNodes, shipped(t, "kill"), func(o *chaos.Options) {
+				o.Cluster = &ending{deadlocking: deadlocking{Cluster: o.Cluster, failedStarts: row.failedStarts}, status: row.status}
+			})
+
+			expectVerdict(t, run, "availability", reports.Fail, row.code)
+			if row.code == invariant.NoLeaderInStart {
 				NewWithT(t).Expect(run.Checks).NotTo(ContainElement(HaveField("Verdict", reports.Inconclusive)))
 				expectVerdict(t, run, "members", reports.Pass, "")
 			}
