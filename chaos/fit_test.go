@@ -59,6 +59,7 @@ func TestASlowStartAllowsASlowRestart(t *testing.T) {
 func TestHowManyClustersFit(t *testing.T) {
 	cheap := cluster.Usage{CPU: time.Second, Memory: 90 << 20}
 	java := cluster.Usage{CPU: 90 * time.Second, Memory: 1500 << 20}
+	fastJava := cluster.Usage{CPU: 45 * time.Second, Memory: 1500 << 20}
 	slowJava := cluster.Usage{CPU: 200 * time.Second, Memory: 1500 << 20}
 	for _, c := range []struct {
 		cost            cluster.Usage
@@ -69,7 +70,8 @@ func TestHowManyClustersFit(t *testing.T) {
 		{cost: cheap, cores: 2, gibibytes: 16, parallel: 10},
 		{cost: cheap, cores: 2, gibibytes: 1, parallel: 3},
 		{cost: java, cores: 1, gibibytes: 16, parallel: 1, isCostly: true},
-		{cost: java, cores: 2, gibibytes: 16, parallel: 3, isCostly: true},
+		{cost: java, cores: 2, gibibytes: 16, parallel: 2, isCostly: true},
+		{cost: fastJava, cores: 2, gibibytes: 16, parallel: 3, isCostly: true},
 		{cost: slowJava, cores: 2, gibibytes: 16, parallel: 1, isCostly: true},
 		{cost: java, cores: 32, gibibytes: 16, parallel: 3, isCostly: true},
 		{cores: 32, gibibytes: 16, parallel: 1, isCostly: true},

@@ -8,7 +8,9 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/fixtures/harm"
 	"github.com/nacos-tck/nacos-tck/fixtures/launch"
 	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -36,6 +38,7 @@ func (r *runner) awaitNodes(ctx context.Context, f *history.Fault) {
 		why := r.awaitNode(ctx, node, began, f)
 		if why == deadlocked {
 			f.Deadlocked = append(f.Deadlocked, node)
+			harm.CompactStarting(ctx, fixtures.HTTPOptionsOf(r.Cluster.Nodes()), node) // the same log would often cause the deadlock again
 		}
 
 		if note := r.reasonToStartAgain(node, why); note != "" {

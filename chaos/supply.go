@@ -86,14 +86,22 @@ func cheapClusters(nodes, cores int) int {
 	return max(cores*nodesPerCore/max(nodes, 3), 1) // the clients cost as much for fewer nodes
 }
 
-// costlyClusters leaves a quarter of the processors for starts, which take turns: three running nodes of Nacos with their clients need
-// half a core. A cluster gets more cores on a slow machine, which shows in the processor time that its start has taken.
+// costlyClusters gives a core to three nodes. With their clients, they need more than half of it on average, and all of it while the
+// read-back reads every item. The processor time of their start shows the speed of the machine: a fast machine takes half as many
+// clusters more, and a slow machine takes fewer.
+//
+// Measured on two cores of a virtual machine: with a third cluster, each scenario took twice as long, and more starts of nodes failed.
 func costlyClusters(nodes, cores int, start time.Duration) int {
-	const nodesPerTwoCores, startPerCore = 9, 150 * time.Second
+	const fastStart, slowStart = 50 * time.Second, 150 * time.Second
 
-	byNodes := cores * nodesPerTwoCores / (2 * max(nodes, 3)) // the clients cost as much for fewer nodes
-	byStart := time.Duration(cores) * startPerCore / max(start, time.Second)
-	return min(byNodes, int(byStart))
+	clusters := 3 * float64(cores) / float64(max(nodes, 3)) // the clients cost as much for fewer nodes
+	switch startOfThree := 3 * start / time.Duration(nodes); {
+	case startOfThree <= fastStart:
+		clusters *= 1.5
+	case startOfThree > slowStart:
+		clusters *= slowStart.Seconds() / startOfThree.Seconds()
+	}
+	return int(clusters)
 }
 
 // turns returns how many costly clusters may start nodes at the same time.

@@ -311,17 +311,7 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 				afterWrites("publish-tagged", "delete-config", "publish")(e, f)
 				differingIn("content")(e, f)
 			}},
-			not: edits{
-				byRead("get-config"), afterWrites("publish", "delete-config"), differingIn("content"),
-				func(e *examination, f *readback.Finding) {
-					afterWrites("publish-tagged")(e, f)
-					inHistory(fault(cluster.Pause))(e, f) // after a restart, hidden-after-start would explain it
-				},
-				func(e *examination, f *readback.Finding) {
-					afterWrites("publish-tagged")(e, f)
-					atNodeCount(3)(e, f)
-				},
-			},
+			not: edits{byRead("get-config"), afterWrites("publish-tagged"), afterWrites("publish", "delete-config"), differingIn("content")},
 		},
 		"lost-in-replay": {
 			given: edits{afterWrites("delete-service", "register"), persistent},

@@ -155,11 +155,13 @@ func (e examination) lacksOnlySomeConfigurations(f history.Fault, a history.Anom
 	if !lacksConfiguration || !restarts(f, read.Node) || e.nodesShowing(*read.Write) != e.Nodes-1 || e.showsSinceStart(f, read.Node, *read.Write) {
 		return false
 	}
+	return e.servesMissedWrites(f, read.Node, func(w history.Entry) bool { return w.Subject == read.Subject })
+}
 
+// servesMissedWrites reports whether a node that a fault has ended shows some of the chosen writes that it has missed meanwhile.
+func (e examination) servesMissedWrites(f history.Fault, node int, isChosen func(history.Entry) bool) bool {
 	showsAny := func(isInTime func(history.Entry) bool) bool {
-		return slices.ContainsFunc(e.Writes, func(w history.Entry) bool {
-			return w.Subject == read.Subject && isInTime(w) && e.showsSinceStart(f, read.Node, w)
-		})
+		return slices.ContainsFunc(e.Writes, func(w history.Entry) bool { return isChosen(w) && isInTime(w) && e.showsSinceStart(f, node, w) })
 	}
 	isBeforeFault := func(w history.Entry) bool { return w.End < f.Start }
 

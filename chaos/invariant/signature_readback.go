@@ -72,11 +72,11 @@ func (e examination) wrongNodeOf(f readback.Finding, node, wrongNodes int, ways 
 	}
 	w.givenWith = func(fault history.Fault) []string {
 		// The few writes of the read-back cannot show that a node has caught up. The frequent writes of the other clients can.
-		showsSameDefect := func(a history.Anomaly) bool { return a.First().Node == node && e.lacksOnlySomeConfigurations(fault, a) }
+		isConfiguration := func(w history.Entry) bool { return w.Kind == history.Configurations }
 
 		return wordsThatHold(map[string]bool{
 			"created-around-downtime": f.Write != "" && isAroundDowntime(fault, f.CreatedAt-e.Offset),
-			"serves-missed-writes":    areaOf(f) == operations.ConfigArea && slices.ContainsFunc(e.Anomalies, showsSameDefect),
+			"serves-missed-writes":    areaOf(f) == operations.ConfigArea && restarts(fault, node) && e.servesMissedWrites(fault, node, isConfiguration),
 			"written-at-load":         e.isWrittenAtLoad(fault, f),
 		})
 	}

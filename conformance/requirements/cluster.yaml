@@ -72,7 +72,7 @@ requirements:
             symptoms:
               - code: empty-after-start
         workaround: Give a node no clients for 15 s after it is ready, and turn on the protection against empty lists in the clients.
-        sources: [measured on 2.5.5, "nacos c86ad06ac0 and 16e3fabb02 leave gRPC clients out of the data that a starting node loads"]
+        sources: [measured on 2.5.5 and 3.3.2, "nacos c86ad06ac0 and 16e3fabb02 leave gRPC clients out of the data that a starting node loads"]
       - id: copy-expires-after-change
         versions: [2.1.2..2.2.4]
         only: [cluster]
@@ -865,6 +865,29 @@ requirements:
               - code: deadlock-in-start
         workaround: Let each node write a Raft snapshot before it restarts. Restart a node that hangs; that can take several attempts.
         sources: [thread dumps of 2.5.1, "ConfigOpFailureAspect, which came with 2.3.0 (9561db324d) and is the same in 2.5.5"]
+      - id: gray-releases-not-loaded
+        versions: [2.0..2.4.3]
+        only: [cluster, embedded-storage]
+        simulatedIn: []
+        effect: >-
+          With embedded storage, a node that catches up by a Raft snapshot does not serve the changes of betas and of releases for a tag
+          that it has missed, for up to 6 hours.
+        scenario: pause
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: gray-not-loaded
+                where:
+                  data: [configurations, gray-releases]
+                  writes: [publish-tagged|publish-beta]
+                  fault: [catch-up-by-snapshot]
+                  written: [in-snapshot]
+                  given: [never-right]
+                  read: [get-config, get-tagged, poll]
+                  wrong: [missing, extra, values]
+                  lasts: to-the-end
+        workaround: Restart that node.
+        sources: [measured on 2.3.2, "the source of 2.2.3 to 2.4.3, where DumpService loads them only every 6 hours; 2.5.0 adds DumpChangeGrayConfigWorker"]
       - id: start-ends-without-leader
         versions: [2.0..2.2, 3.0..]
         only: [cluster, embedded-storage]
@@ -956,19 +979,8 @@ requirements:
                   read: [get-config, get-tagged, poll]
                   wrong: [missing]
                   lasts: to-the-end
-              # The node clears the files of gray releases later than the others, so it can hide only those.
-              - code: hidden-after-start
-                where:
-                  data: [gray-releases]
-                  lastWrite: [publish-tagged]
-                  fault: [restart]
-                  written: [before, during]
-                  given: [on-line-2.5, began-after-start]
-                  read: [get-tagged]
-                  wrong: [missing]
-                  lasts: to-the-end
         sources:
-          - measured on 2.5.1 and 2.5.5
+          - measured on 2.3.2, 2.5.1 and 2.5.5
           - the source of 2.3.0 to 2.5.5, where DumpService clears the files of the cache, and ConfigCacheService writes only a changed content
           - the source of 2.5.1, where EmbeddedDumpService does that once there is a leader, and so while each starting node replays its log
       - id: not-found-during-change
@@ -1012,7 +1024,8 @@ requirements:
     defects:
       - id: cas-loser-served
         severe: true
-        versions: [2.0..]
+        versions: [2.0..3.3.0-SNAPSHOT]
+        fixSource: The source suggests
         only: [cluster, embedded-storage]
         simulatedIn: []
         effect: In a cluster with embedded storage, nodes serve the content of a compare-and-set that has failed, and notify listeners of it.
@@ -1029,6 +1042,6 @@ requirements:
         workaround: Publish the configuration again.
         sources:
           - nacos 2.5.1 core/persistence/DistributedDatabaseOperateImpl.java:539
-          - measured on 2.0.4, 2.3.2, 2.5.1, 2.5.2, 3.0.3 and 3.2.2
+          - measured on 2.0.4, 2.3.2, 2.5.1, 2.5.2, 2.5.5, 3.0.3 and 3.2.2; 3.3.2 lacks it, because ffc8693815 fills the cache from the database
     sources:
       - measured on 3.1.0

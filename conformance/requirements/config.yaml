@@ -652,7 +652,21 @@ requirements:
         simulatedIn: []
         effect: A cluster with embedded storage keeps serving a configuration that was deleted by its id, as the console does with a selection.
         checks: [v1]
-        sources: ["https://github.com/alibaba/nacos/pull/12086", measured on 2.0.4]
+        scenario: long-outage
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              # Each node serves the configuration until its own comparison with the database, so the nodes differ for a while.
+              - code: served-after-deletion
+                where:
+                  data: [configurations]
+                  lastWrite: [delete-config-by-id]
+                  read: [get-config, poll]
+                  wrong: [missing, extra]
+                  nodes: all
+                  lasts: to-the-end
+        workaround: Delete each configuration by its name.
+        sources: ["https://github.com/alibaba/nacos/pull/12086", measured on 2.0.4 and 2.3.2]
     sources: [*all]
 
   - id: config.id-within-namespace
