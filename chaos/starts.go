@@ -36,9 +36,13 @@ func (r *runner) awaitNodes(ctx context.Context, f *history.Fault) {
 
 	for node := range r.size() {
 		why := r.awaitNode(ctx, node, began, f)
-		if why == deadlocked {
+
+		// Without further starts, one known defect would leave all other checks of the scenario undecided.
+		for restarts := 0; why == deadlocked && restarts < launch.MostRestarts; restarts++ {
 			f.Deadlocked = append(f.Deadlocked, node)
-			harm.CompactStarting(ctx, fixtures.HTTPOptionsOf(r.Cluster.Nodes()), node) // the same log would often cause the deadlock again
+			harm.CompactStarting(ctx, fixtures.HTTPOptionsOf(r.Cluster.Nodes()), node) // a long log makes the deadlock more likely
+			r.startAgain(ctx, node, fmt.Sprintf("Node %d had a deadlock in its start, and was started again. Its log has the thread dump.", node))
+			why = r.awaitNode(ctx, node, time.Now(), f)
 		}
 
 		if note := r.reasonToStartAgain(node, why); note != "" {
@@ -58,8 +62,8 @@ func (r *runner) awaitNodes(ctx context.Context, f *history.Fault) {
 // reasonToStartAgain returns a sentence if an operator or a service manager would start a node once more, or "".
 func (r *runner) reasonToStartAgain(node int, why string) string {
 	switch {
-	case why == deadlocked: // without a second start, one known defect would leave all other checks of the scenario undecided
-		return fmt.Sprintf("Node %d had a deadlock in its start, and was started again. Its log has the thread dump.", node)
+	case why == deadlocked: // it has had all its starts
+		return ""
 	case why == timedOut && r.nodesMayHang:
 		return fmt.Sprintf("Node %d hung when all nodes started together, as Nacos can with embedded storage, and was started again.", node)
 	case why != "" && why != timedOut && slices.Contains(r.hindered, node): // only a node that keeps running and stays useless is a failure
@@ -92,7 +96,7 @@ func (r *runner) giveUp(node int, why string) {
 	case timedOut:
 		why = "it did not answer within " + reports.Duration(r.Wait) + " (--wait)."
 	case deadlocked:
-		why = "its second start has ended in a deadlock."
+		why = "each of its starts has ended in a deadlock."
 	}
 
 	r.rec.Fact(history.EventNote, fmt.Sprintf("Node %d has not come back, so there were no further steps: %s", node, why))
@@ -136,7 +140,7 @@ func (r *runner) restartAfterMissedElections(ctx context.Context, f *history.Fau
 		status := r.ended(ctx, node)
 		missed := lists.Filter(f.MissedElection, func(other int) bool { return other == node })
 
-		if launch.HasMissedElection(status) && len(missed) < launch.MostMissedElections && !isUpgrade(r.scenario) {
+		if launch.HasMissedElection(status) && len(missed) < launch.MostRestarts && !isUpgrade(r.scenario) {
 			f.MissedElection = append(f.MissedElection, node)
 			r.startAgain(ctx, node, fmt.Sprintf("Node %d ended in its start, because it knew no leader of Raft yet, and was started again.", node))
 			status = ""

@@ -45,7 +45,8 @@ func TestANodeInADeadlockFailsOneCheckAndStartsAgain(t *testing.T) {
 		code    string
 	}{
 		"a deadlock":               {deadlocking{failedStarts: 1, showsDeadlock: true}, invariant.DeadlockInStart},
-		"a deadlock at each start": {deadlocking{failedStarts: 2, showsDeadlock: true}, "unavailable"},
+		"two deadlocks":            {deadlocking{failedStarts: 2, showsDeadlock: true}, invariant.DeadlockInStart},
+		"a deadlock at each start": {deadlocking{failedStarts: 3, showsDeadlock: true}, "unavailable"},
 		"another cause":            {deadlocking{failedStarts: 1}, "unavailable"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -18,7 +18,7 @@ type Fault struct {
 	Effect   cluster.Effect `json:"effect,omitempty"`
 	// Certain is true if nacos-tck runs the nodes. A command of the user may act late, and a supervisor may start nodes early.
 	Certain bool `json:"certain,omitempty"`
-	// Deadlocked are the nodes whose start after the fault has ended in a deadlock. They have got a second start.
+	// Deadlocked has a node for each start after the fault that has ended in a deadlock. It was started again.
 	Deadlocked []int `json:"deadlocked,omitempty"`
 	// MissedElection has a node for each start after the fault that has ended because the node knew no leader. It was started again.
 	MissedElection []int `json:"missedElection,omitempty"`

@@ -22,7 +22,7 @@ const (
 	LoserServed = "loser-served"
 	// EmptyAfterStart means that a node has served an empty list while it recovered from its start.
 	EmptyAfterStart = "empty-after-start"
-	// DeadlockInStart means that a thread dump has shown the known deadlock of a starting node, and that its second start has worked.
+	// DeadlockInStart means that a thread dump has shown the known deadlock of a starting node, and that a further start has worked.
 	DeadlockInStart = "deadlock-in-start"
 	// NoLeaderInStart means that a starting node has ended because it knew no leader of Raft, and that a further start has worked.
 	NoLeaderInStart = "no-leader-in-start"

@@ -409,7 +409,7 @@ func TestAnEarlierReportNamesAnOverloadOnlyInItsReason(t *testing.T) {
 	}
 }
 
-func TestANodeThatRestartsAloneHidesAConfigurationOnlyIfItHasCaughtUp(t *testing.T) {
+func TestANodeThatRestartsAloneHidesAConfigurationOnlyIfItHasLoadedItsCache(t *testing.T) {
 	for name, c := range map[string]struct {
 		edit     edit
 		otherAt  time.Duration
@@ -420,8 +420,8 @@ func TestANodeThatRestartsAloneHidesAConfigurationOnlyIfItHasCaughtUp(t *testing
 		"written during the start":       {writeAt(20), 15, map[string]string{"other": "b"}, true},
 		"written after the start":        {writeAt(21), 15, map[string]string{"other": "b"}, false},
 		"another node has restarted":     {faultOn(1), 15, map[string]string{"other": "b"}, false},
-		"it lacks all that it missed":    {writeAt(15), 15, nil, false},
-		"it has only what it had before": {writeAt(15), 9, map[string]string{"other": "b"}, false},
+		"it serves nothing":              {writeAt(15), 15, nil, false},
+		"it has only what it had before": {writeAt(15), 9, map[string]string{"other": "b"}, true},
 		"it has only later writes":       {writeAt(15), 21, map[string]string{"other": "b"}, false},
 		"erased, and lacks all old data": {fault(cluster.Erase), 15, map[string]string{"other": "b"}, false},
 		"upgraded":                       {fault(cluster.Upgrade), 15, map[string]string{"other": "b"}, false},

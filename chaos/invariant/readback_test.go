@@ -108,6 +108,14 @@ func writtenAt(second time.Duration) findingEdit {
 	return inFinding(func(f *readback.Finding) { f.WrittenAt = logOffset + second*time.Second })
 }
 
+// createdAt moves the only write of the item.
+func createdAt(second time.Duration) findingEdit {
+	return inFinding(func(f *readback.Finding) {
+		f.WrittenAt = logOffset + second*time.Second
+		f.CreatedAt = f.WrittenAt
+	})
+}
+
 // writtenDuring moves the write to the start of the fault.
 func writtenDuring(edits ...edit) findingEdit {
 	return func(e *examination, f *readback.Finding) {
@@ -391,10 +399,10 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		"hidden-after-start": {
 			given: edits{inHistory(faultOn(0, 1, 2)), config, byRead("get-config"), withCode(readback.NotKept)},
 			still: edits{
-				besideHiddenConfiguration, writtenAt(20), ofItem(readback.Item{Area: operations.NamespaceArea}), inHistory(faultOn(1, 2)), atNodeCount(2),
+				besideHiddenConfiguration, writtenAt(21), createdAt(20), ofItem(readback.Item{Area: operations.NamespaceArea}), inHistory(faultOn(1, 2)), atNodeCount(2),
 			},
 			not: edits{
-				inHistory(), inHistory(faultOn(0, 1)), writtenAt(21), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)), byRead("search-configs"),
+				inHistory(), inHistory(faultOn(0, 1)), createdAt(21), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)), byRead("search-configs"),
 				differingIn("content"), atNodeCount(3),
 			},
 		},

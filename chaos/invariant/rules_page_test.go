@@ -90,6 +90,7 @@ var vocabulary = []struct{ key, words, meaning string }{
 	{"given", "at-copy-expiry", "it was wrong for at most 10 s, three minutes or more after the registration"},
 	{"given", "write-failed, new-connection", "the last write got an error or no answer; the client has reconnected before a write"},
 	{"given", "may-expire, created-again", "the service may be empty; it was deleted, or may have expired"},
+	{"given", "created-before-start", "the first write of the item came before the restarted nodes answered again"},
 	{"given", "created-around-downtime", "around-downtime, for the first write of the item"},
 	{"given", "written-at-load", "the write came within 35 s after all nodes had started, and its node has lost no write of another moment"},
 	{"given", "only-in-entries", "all differences are in entries of lists, such as the clusters of a service"},
@@ -98,7 +99,7 @@ var vocabulary = []struct{ key, words, meaning string }{
 	{"given", "updates-from-snapshot", "the node was seen to load a Raft snapshot with the updates of instances, also one that the run has not asked for"},
 	{"given", "still-stored", "the node does not lack the configuration in its database too. A scenario with a restart asks that at its end"},
 	{"given", "taken-for-ephemeral", `the server has refused a write because the service "is ephemeral"`},
-	{"given", "serves-missed-writes", "since its start, the node lacks one configuration, but serves others that it has missed"},
+	{"given", "serves-earlier-writes", "since its start, the node serves other configurations that were written before that start"},
 	{"given", "service-forgotten", "since its start without data, the node has shown nothing of the service, which all others have"},
 	{"given", "failed-snapshot", "a node has answered a request for a Raft snapshot with an error before, and the data is durable"},
 }

@@ -26,8 +26,8 @@ func (e examination) explainAnomaly(a history.Anomaly) explanation {
 	}
 	w.givenWith = func(f history.Fault) []string {
 		return wordsThatHold(map[string]bool{
-			"serves-missed-writes": e.lacksOnlySomeConfigurations(f, a),
-			"service-forgotten":    e.hasForgottenService(f, read.Entry),
+			"serves-earlier-writes": e.lacksOnlySomeConfigurations(f, a),
+			"service-forgotten":     e.hasForgottenService(f, read.Entry),
 		})
 	}
 	return explain(e.name, e.signaturesOf(w, e.Faults))
@@ -147,28 +147,29 @@ func (e examination) nodesShowing(w history.Entry) (count int) {
 	return count
 }
 
-// lacksOnlySomeConfigurations reports whether a node has never served a configuration since its start, although it serves others that
-// it has missed meanwhile. A node that serves none of those has not caught up, which is another defect.
+// lacksOnlySomeConfigurations reports whether a node has never served a configuration since its start, although it serves others
+// from before that start. A node that serves none of those has not loaded its cache, which is another defect.
 func (e examination) lacksOnlySomeConfigurations(f history.Fault, a history.Anomaly) bool {
 	read := a.First()
 	lacksConfiguration := read.Kind == history.Configurations && read.Write != nil && wayOf(a) == reports.WrongMissing
 	if !lacksConfiguration || !restarts(f, read.Node) || e.nodesShowing(*read.Write) != e.Nodes-1 || e.showsSinceStart(f, read.Node, *read.Write) {
 		return false
 	}
-	return e.servesMissedWrites(f, read.Node, func(w history.Entry) bool { return w.Subject == read.Subject })
+	return e.servesEarlierWrites(f, read.Node, func(w history.Entry) bool { return w.Subject == read.Subject })
 }
 
-// servesMissedWrites reports whether a node that a fault has ended shows some of the chosen writes that it has missed meanwhile.
-func (e examination) servesMissedWrites(f history.Fault, node int, isChosen func(history.Entry) bool) bool {
-	showsAny := func(isInTime func(history.Entry) bool) bool {
-		return slices.ContainsFunc(e.Writes, func(w history.Entry) bool { return isChosen(w) && isInTime(w) && e.showsSinceStart(f, node, w) })
-	}
-	isBeforeFault := func(w history.Entry) bool { return w.End < f.Start }
-
+// servesEarlierWrites reports whether a node that a fault has ended shows some of the chosen writes from before its start.
+// An erased node must show a write from before the fault: a node that has only caught up with the latest writes has lost the others.
+func (e examination) servesEarlierWrites(f history.Fault, node int, isChosen func(history.Entry) bool) bool {
+	until := f.Start + f.Undone
 	if f.Kind == cluster.Erase {
-		return showsAny(f.Covers) && showsAny(isBeforeFault)
+		until = f.Start
 	}
-	return (f.Kind == cluster.Kill || f.Kind == cluster.Stop) && showsAny(f.Covers)
+
+	isRestart := slices.Contains([]cluster.Kind{cluster.Kill, cluster.Stop, cluster.Erase}, f.Kind)
+	return isRestart && slices.ContainsFunc(e.Writes, func(w history.Entry) bool {
+		return isChosen(w) && w.End < until && e.showsSinceStart(f, node, w)
+	})
 }
 
 // showsSinceStart reports whether a node has shown the value of a write after the fault that has ended the node.

@@ -71,12 +71,13 @@ func (e examination) wrongNodeOf(f readback.Finding, node, wrongNodes int, ways 
 		Given: reports.WordsOf(e.givenOfFinding(f)...),
 	}
 	w.givenWith = func(fault history.Fault) []string {
-		// The few writes of the read-back cannot show that a node has caught up. The frequent writes of the other clients can.
+		// The few writes of the read-back cannot show that a node has loaded its cache. The frequent writes of the other clients can.
 		isConfiguration := func(w history.Entry) bool { return w.Kind == history.Configurations }
 
 		return wordsThatHold(map[string]bool{
 			"created-around-downtime": f.Write != "" && isAroundDowntime(fault, f.CreatedAt-e.Offset),
-			"serves-missed-writes":    areaOf(f) == operations.ConfigArea && restarts(fault, node) && e.servesMissedWrites(fault, node, isConfiguration),
+			"created-before-start":    f.Write != "" && f.CreatedAt-e.Offset <= fault.End,
+			"serves-earlier-writes":   areaOf(f) == operations.ConfigArea && restarts(fault, node) && e.servesEarlierWrites(fault, node, isConfiguration),
 			"written-at-load":         e.isWrittenAtLoad(fault, f),
 		})
 	}

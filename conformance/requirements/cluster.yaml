@@ -865,6 +865,40 @@ requirements:
               - code: deadlock-in-start
         workaround: Let each node write a Raft snapshot before it restarts. Restart a node that hangs; that can take several attempts.
         sources: [thread dumps of 2.5.1, "ConfigOpFailureAspect, which came with 2.3.0 (9561db324d) and is the same in 2.5.5"]
+      - id: configurations-late-after-snapshot
+        versions: [2.0..]
+        only: [cluster, embedded-storage]
+        simulatedIn: []
+        effect: >-
+          With embedded storage, a node that catches up by a Raft snapshot serves the changes of configurations that it has missed only after
+          it has compared its cache with its database. Since 2.3.0 it tries that every 30 s, and often fails; before, it waits up to 6 hours.
+        scenario: pause
+        chaos:
+          - checks: [chaos.configurations]
+            symptoms:
+              - code: late-after-snapshot
+                where:
+                  data: [configurations]
+                  fault: [catch-up-by-snapshot]
+                  written: [in-snapshot]
+                  given: [never-right, other-nodes-right]
+                  wrong: [missing, extra, stale]
+                  lasts: to-the-end
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: late-after-snapshot
+                where:
+                  data: [configurations]
+                  fault: [catch-up-by-snapshot]
+                  written: [in-snapshot]
+                  given: [never-right]
+                  read: [get-config, poll]
+                  wrong: [missing, extra, values]
+                  lasts: to-the-end
+        workaround: Give such a node no clients for some minutes, or restart it.
+        sources:
+          - measured on 2.3.2, whose logs show the failed comparisons
+          - the source of 2.2.3 to 3.3.2, where DerbyLoadEvent renews no cache, and DumpChangeConfigWorker fails if a configuration is deleted meanwhile
       - id: gray-releases-not-loaded
         versions: [2.0..2.4.3]
         only: [cluster, embedded-storage]
@@ -878,12 +912,11 @@ requirements:
             symptoms:
               - code: gray-not-loaded
                 where:
-                  data: [configurations, gray-releases]
-                  writes: [publish-tagged|publish-beta]
+                  data: [gray-releases]
                   fault: [catch-up-by-snapshot]
                   written: [in-snapshot]
                   given: [never-right]
-                  read: [get-config, get-tagged, poll]
+                  read: [get-tagged]
                   wrong: [missing, extra, values]
                   lasts: to-the-end
         workaround: Restart that node.
@@ -956,7 +989,7 @@ requirements:
                   data: [configurations]
                   fault: [restart]
                   written: [before, during]
-                  given: [on-line-2.5, serves-missed-writes, still-stored]
+                  given: [on-line-2.5, serves-earlier-writes, still-stored]
                   wrong: [missing]
                   lasts: to-the-end
           - checks: [chaos.read-back]
@@ -965,7 +998,7 @@ requirements:
                 where:
                   data: [configurations, gray-releases]
                   fault: [restart-of-majority]
-                  written: [before, during]
+                  given: [created-before-start]
                   read: [get-config, get-tagged, poll]
                   wrong: [missing]
                   nodes: some
@@ -974,8 +1007,7 @@ requirements:
                 where:
                   data: [configurations, gray-releases]
                   fault: [restart]
-                  written: [before, during]
-                  given: [on-line-2.5, serves-missed-writes]
+                  given: [on-line-2.5, created-before-start, serves-earlier-writes]
                   read: [get-config, get-tagged, poll]
                   wrong: [missing]
                   lasts: to-the-end
