@@ -96,7 +96,7 @@ func (r *runner) giveUp(node int, why string) {
 	case timedOut:
 		why = "it did not answer within " + reports.Duration(r.Wait) + " (--wait)."
 	case deadlocked:
-		why = "each of its starts has ended in a deadlock."
+		why = "its last start has ended in a deadlock too."
 	}
 
 	r.rec.Fact(history.EventNote, fmt.Sprintf("Node %d has not come back, so there were no further steps: %s", node, why))
@@ -132,15 +132,16 @@ func (r *runner) awaitNode(ctx context.Context, node int, started time.Time, f *
 }
 
 // restartAfterMissedElections starts each node again that has missed an election, as a service manager would. It looks at all nodes, because
-// the node that the run waits for may need them for a majority. It returns how each other node has ended, or "" if it runs.
+// the node that the run waits for may need them for a majority. It returns for each node how it has ended, or "" if it runs now.
 //
-// It starts no node of an upgrade, where a node that needs a second start is a result.
+// It starts no node of an upgrade, where a node that needs a second start is a result. Nor does it count a start that a fault has hindered.
 func (r *runner) restartAfterMissedElections(ctx context.Context, f *history.Fault) (ends []string) {
 	for node := range r.size() {
 		status := r.ended(ctx, node)
 		missed := lists.Filter(f.MissedElection, func(other int) bool { return other == node })
 
-		if launch.HasMissedElection(status) && len(missed) < launch.MostRestarts && !isUpgrade(r.scenario) {
+		mayRestart := len(missed) < launch.MostRestarts && !isUpgrade(r.scenario) && !slices.Contains(r.hindered, node)
+		if launch.HasMissedElection(status) && mayRestart {
 			f.MissedElection = append(f.MissedElection, node)
 			r.startAgain(ctx, node, fmt.Sprintf("Node %d ended in its start, because it knew no leader of Raft yet, and was started again.", node))
 			status = ""

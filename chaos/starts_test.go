@@ -3,6 +3,7 @@ package chaos_test
 import (
 	"context"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -113,4 +114,15 @@ func TestANodeThatHasMissedAnElectionFailsOneCheckAndStartsAgain(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestANodeInADeadlockIsAskedForARaftSnapshotThroughAnotherNode(t *testing.T) {
+	t.Parallel()
+
+	var requests atomic.Int32
+	simulate(t, filteringSnapshots(&requests, nil), shipped(t, "kill"), func(o *chaos.Options) {
+		o.Cluster = &deadlocking{Cluster: o.Cluster, failedStarts: 1, showsDeadlock: true}
+	})
+
+	NewWithT(t).Expect(requests.Load()).To(BeEquivalentTo(1))
 }

@@ -87,8 +87,8 @@ func cheapClusters(nodes, cores int) int {
 }
 
 // costlyClusters gives a core to three nodes. With their clients, they need more than half of it on average, and all of it while the
-// read-back reads every item. The processor time of their start shows the speed of the machine: a fast machine takes half as many
-// clusters more, and a slow machine takes fewer.
+// read-back reads every item. The processor time of their start shows the speed of the machine: a fast machine takes 50 % more
+// clusters, and a slow machine takes fewer.
 //
 // Measured on two cores of a virtual machine: with a third cluster, each scenario took twice as long, and more starts of nodes failed.
 func costlyClusters(nodes, cores int, start time.Duration) int {

@@ -404,6 +404,7 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 			not: edits{
 				inHistory(), inHistory(faultOn(0, 1)), createdAt(21), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)), byRead("search-configs"),
 				differingIn("content"), atNodeCount(3),
+				func(e *examination, _ *readback.Finding) { e.NotStored = []history.NotStored{{Node: 2, Key: "other"}} },
 			},
 		},
 	} {

@@ -73,8 +73,10 @@ func (e examination) wrongNodeOf(f readback.Finding, node, wrongNodes int, ways 
 	w.givenWith = func(fault history.Fault) []string {
 		// The few writes of the read-back cannot show that a node has loaded its cache. The frequent writes of the other clients can.
 		isConfiguration := func(w history.Entry) bool { return w.Kind == history.Configurations }
+		hasLostAny := slices.ContainsFunc(e.NotStored, func(lost history.NotStored) bool { return lost.Node == node })
 
 		return wordsThatHold(map[string]bool{
+			"still-stored":            areaOf(f) == operations.ConfigArea && !hasLostAny,
 			"created-around-downtime": f.Write != "" && isAroundDowntime(fault, f.CreatedAt-e.Offset),
 			"created-before-start":    f.Write != "" && f.CreatedAt-e.Offset <= fault.End,
 			"serves-earlier-writes":   areaOf(f) == operations.ConfigArea && restarts(fault, node) && e.servesEarlierWrites(fault, node, isConfiguration),

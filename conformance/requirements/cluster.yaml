@@ -881,7 +881,7 @@ requirements:
                   data: [configurations]
                   fault: [catch-up-by-snapshot]
                   written: [in-snapshot]
-                  given: [never-right, other-nodes-right]
+                  given: [never-right, other-nodes-right, still-stored]
                   wrong: [missing, extra, stale]
                   lasts: to-the-end
           - checks: [chaos.read-back]
@@ -891,7 +891,7 @@ requirements:
                   data: [configurations]
                   fault: [catch-up-by-snapshot]
                   written: [in-snapshot]
-                  given: [never-right]
+                  given: [never-right, still-stored]
                   read: [get-config, poll]
                   wrong: [missing, extra, values]
                   lasts: to-the-end
@@ -915,7 +915,7 @@ requirements:
                   data: [gray-releases]
                   fault: [catch-up-by-snapshot]
                   written: [in-snapshot]
-                  given: [never-right]
+                  given: [never-right, still-stored]
                   read: [get-tagged]
                   wrong: [missing, extra, values]
                   lasts: to-the-end
@@ -998,7 +998,7 @@ requirements:
                 where:
                   data: [configurations, gray-releases]
                   fault: [restart-of-majority]
-                  given: [created-before-start]
+                  given: [created-before-start, still-stored]
                   read: [get-config, get-tagged, poll]
                   wrong: [missing]
                   nodes: some
@@ -1007,7 +1007,7 @@ requirements:
                 where:
                   data: [configurations, gray-releases]
                   fault: [restart]
-                  given: [on-line-2.5, created-before-start, serves-earlier-writes]
+                  given: [on-line-2.5, created-before-start, serves-earlier-writes, still-stored]
                   read: [get-config, get-tagged, poll]
                   wrong: [missing]
                   lasts: to-the-end
