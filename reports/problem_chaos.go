@@ -69,9 +69,10 @@ func chaosProblems(checks []CheckResult) (problems []Problem, others []CheckResu
 // One lost item shows in many reads: a list lacks it, and a summary has another count. So all reads of an item have the cause of its
 // worst read. A failed snapshot can stop a Raft group, and then explains all that follows, unless that also shows without a fault.
 func causeAmong(sightings []Sighting) func(Sighting) string {
+	wider := kindsOfPartlyKnown(sightings)
 	kindOfItem := func(s Sighting) string {
 		if s.Symptom.Cause != "" || len(s.Violation.Items) == 0 {
-			return s.Kind()
+			return cmp.Or(wider[s.Symptom.Cause], s.Kind())
 		}
 
 		// A violation can have several items, and the worse read of one must not hide what is wrong with the others.
@@ -101,12 +102,30 @@ func causeAmong(sightings []Sighting) func(Sighting) string {
 	}
 }
 
+// kindsOfPartlyKnown finds the known defects whose rules cover only some violations of a kind in one check, such as the short gaps but
+// not the last one. It returns that kind by the reason code of the defect, so that the covered violations join the others.
+func kindsOfPartlyKnown(sightings []Sighting) map[string]string {
+	kinds := map[string]string{}
+	for _, known := range lists.Filter(sightings, func(s Sighting) bool { return s.Symptom.Cause != "" }) {
+		kind := known.Violation.Signature.statement("")
+		if slices.ContainsFunc(sightings, func(other Sighting) bool { return other.Check == known.Check && other.Kind() == kind }) {
+			kinds[known.Symptom.Cause] = kind
+		}
+	}
+	return kinds
+}
+
 // consequences has the other data that a node gets wrong if it lacks some kind of data. Instances carry what operators have set and
 // the results of health checks. What operators have set shows as settings of services and instances. A namespace counts its configurations.
+//
+// If the node that has taken a write lacks a subscriber or a listener, its answer is still the expected one. The node that has that
+// client then seems to have one too many.
 var consequences = map[string][]Signature{
 	"persistent-instances": {{Data: "metadata", Wrong: "missing,stale"}, {Data: "health", Wrong: "extra,unhealthy"}},
 	"metadata":             {{Data: "services", Wrong: "missing,values"}, {Data: "persistent-instances,ephemeral-instances", Wrong: AnyValues}},
 	"configurations":       {{Data: "namespaces", Wrong: AnyValues}},
+	"subscribers":          {{Data: "subscribers", Wrong: WrongExtra}},
+	"listeners":            {{Data: "listeners", Wrong: WrongExtra}},
 }
 
 // joinConsequences appends each group to the group of the missing data that explains it. A consequence explains nothing in its turn.

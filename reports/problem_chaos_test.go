@@ -23,6 +23,11 @@ func afterFailedSnapshot(s reports.Symptom) reports.Symptom {
 	return s
 }
 
+func withCause(s reports.Symptom) reports.Symptom {
+	s.Cause = "copy-expired"
+	return s
+}
+
 func TestAFindingOfAChaosRunIsOneCause(t *testing.T) {
 	type symptoms = []reports.Symptom
 	const (
@@ -84,6 +89,21 @@ func TestAFindingOfAChaosRunIsOneCause(t *testing.T) {
 		"also without a fault": {
 			[]symptoms{{violating("subscribers", "missing", afterSnapshot, 1)}, {violating("subscribers", "missing", "", 1)}},
 			[]string{"Even without a fault, a node lacks subscribers"},
+		},
+		"subscribers that some nodes lack, and others have": {
+			[]symptoms{{violating("subscribers", "missing", "", 1), violating("subscribers", "extra", "", 2)}},
+			[]string{"Even without a fault, a node lacks subscribers"},
+		},
+		"a known defect covers a part of the violations of a check": {
+			[]symptoms{
+				{withCause(violating(persistent, "missing", afterSnapshot)), violating(persistent, "missing", afterSnapshot)},
+				{withCause(violating(persistent, "missing", afterSnapshot))},
+			},
+			[]string{lacksInstances},
+		},
+		"a known defect looks like the violations of another check": {
+			[]symptoms{{withCause(violating(persistent, "missing", afterSnapshot))}, {violating(persistent, "missing", afterSnapshot)}},
+			[]string{lacksInstances, lacksInstances},
 		},
 		"a failed snapshot beside a defect that needs no fault": {
 			[]symptoms{
