@@ -55,9 +55,12 @@ func (c CheckResult) sharedCause() cause {
 	return shared
 }
 
+// hasWrongData is false for the wrong code of an answer, which is no data that an earlier write has stored.
 func (c CheckResult) hasWrongData() bool {
+	const wrongCode = "wrong-code"
+
 	kind := c.Deviation.Kind
-	return (kind == MissingEntry || kind == WrongContent) && !c.isOfClient() && c.Code != CaseDiffers
+	return (kind == MissingEntry || kind == WrongContent) && !c.isOfClient() && c.Code != CaseDiffers && c.Code != wrongCode
 }
 
 // leastSharing returns how many requirements must share the deviation of a check to be one finding.
@@ -89,6 +92,7 @@ func causes(checks []CheckResult) []cause {
 		}
 	}
 	neededByClients := routesOfClients(checks)
+	incomplete := missingPropertiesByRoute(checks)
 
 	all := make([]cause, len(checks))
 	for i, c := range checks {
@@ -103,10 +107,31 @@ func causes(checks []CheckResult) []cause {
 			all[i] = cause{kind: MissingRoute, text: "of clients"}
 		case c.deviates() && len(concerned[c.sharedCause()]) >= c.leastSharing():
 			all[i] = c.sharedCause()
+		case c.mayFollowMissingProperty() && incomplete[c.Deviation.Route].kind != "":
+			all[i] = incomplete[c.Deviation.Route]
 		case c.Verdict == Fail:
 			all[i] = cause{status: c.Expectation.Status, verdict: Fail, text: c.Requirement}
 		default:
 			all[i] = cause{status: c.Expectation.Status, verdict: c.Verdict, text: c.Code + " " + c.commonReason()}
+		}
+	}
+	return all
+}
+
+// mayFollowMissingProperty reports whether a check would fail in its way if the answers or pushes lacked a property that it reads.
+// Such a check joins the finding about a missing property of its route, unless it shares a more exact cause with other checks.
+func (c CheckResult) mayFollowMissingProperty() bool {
+	return c.deviates() && (c.Deviation.IsVague || c.Deviation.Kind == MissingMessage)
+}
+
+func (c CheckResult) lacksProperty() bool { return c.deviates() && c.Deviation.Kind == MissingProperty }
+
+// missingPropertiesByRoute returns a cause for each route whose answers lack a property.
+func missingPropertiesByRoute(checks []CheckResult) map[string]cause {
+	all := map[string]cause{}
+	for _, c := range checks {
+		if c.lacksProperty() {
+			all[c.Deviation.Route] = cmp.Or(all[c.Deviation.Route], c.sharedCause())
 		}
 	}
 	return all
@@ -137,6 +162,9 @@ func (r *Run) Problems() []Problem {
 		slices.SortStableFunc(p.Checks, func(a, b CheckResult) int {
 			return cmp.Or(lists.FalseFirst(a.Blocked, b.Blocked), cmp.Compare(importance(a), importance(b)), lists.FalseFirst(!a.isOfClient(), !b.isOfClient()))
 		})
+		if p.Checks[0].mayFollowMissingProperty() { // the title should name the property
+			slices.SortStableFunc(p.Checks, func(a, b CheckResult) int { return lists.FalseFirst(!a.lacksProperty(), !b.lacksProperty()) })
+		}
 		problems[i].Title = p.title() + p.failingValue()
 	}
 

@@ -158,8 +158,10 @@ func (a Answer) isError() bool {
 		return false
 	case a.IsMissing(), a.Status >= http.StatusBadRequest, a.Type == errorResponse:
 		return true
+	case a.Status == 0 && !hasCode:
+		return a.JSON()["success"] == false
 	case a.Status == 0:
-		return hasCode && code != http.StatusOK
+		return code != http.StatusOK
 	case !a.API.HasCodes: // some routes of v1 have the status in the body
 		status, _ := a.JSON()["code"].(float64)
 		return status >= http.StatusBadRequest && status <= http.StatusNetworkAuthenticationRequired

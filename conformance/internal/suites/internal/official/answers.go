@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/match"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -47,11 +48,13 @@ func (c Client) Accept(a api.Answer, payloadType string) *match.Fault {
 }
 
 func (c Client) accept(a api.Answer, payloadType string, messages ...tolerated.Message) *match.Fault {
+	const longestBody = 30
+
 	if c.isRefusal(a) {
 		return &match.Fault{Kind: reports.Refused}
 	}
 	if c.needsTrue && payloadType == Published && !strings.EqualFold(strings.Trim(a.Body, " "), "true") {
-		return unusable("Answers to publications have another body than `true`")
+		return unusable("Publications are answered with `" + plaintext.Cut(plaintext.Line(a.Body), longestBody) + "` in place of `true`")
 	}
 	if c.API != api.GRPC {
 		return c.sdk.judge(a, messages...)
