@@ -54,7 +54,7 @@ func (c Client) accept(a api.Answer, payloadType string, messages ...tolerated.M
 		return &match.Fault{Kind: reports.Refused}
 	}
 	if c.needsTrue && payloadType == Published && !strings.EqualFold(strings.Trim(a.Body, " "), "true") {
-		return unusable("Publications are answered with `" + plaintext.Cut(plaintext.Line(a.Body), longestBody) + "` in place of `true`")
+		return unusable("Publications are answered with `%s` in place of `true`", plaintext.Cut(plaintext.Line(a.Body), longestBody))
 	}
 	if c.API != api.GRPC {
 		return c.sdk.judge(a, messages...)
