@@ -11,6 +11,9 @@ import (
 // ClientCrashed is the reason code of a check whose client has ended or stopped answering.
 const ClientCrashed = "client-crashed"
 
+// WrongCode is the reason code of a check that has found an unexpected code in the body of an answer.
+const WrongCode = "wrong-code"
+
 // CaseDiffers is the reason code of a check with many generated cases. The step of its deviation says which one has failed, and how.
 const CaseDiffers = "case-differs"
 

@@ -57,10 +57,8 @@ func (c CheckResult) sharedCause() cause {
 
 // hasWrongData is false for the wrong code of an answer, which is no data that an earlier write has stored.
 func (c CheckResult) hasWrongData() bool {
-	const wrongCode = "wrong-code"
-
 	kind := c.Deviation.Kind
-	return (kind == MissingEntry || kind == WrongContent) && !c.isOfClient() && c.Code != CaseDiffers && c.Code != wrongCode
+	return (kind == MissingEntry || kind == WrongContent) && !c.isOfClient() && c.Code != CaseDiffers && c.Code != WrongCode
 }
 
 // leastSharing returns how many requirements must share the deviation of a check to be one finding.

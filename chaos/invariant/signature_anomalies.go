@@ -166,7 +166,7 @@ func (e examination) servesEarlierWrites(f history.Fault, node int, isChosen fun
 		until = f.Start
 	}
 
-	isRestart := slices.Contains([]cluster.Kind{cluster.Kill, cluster.Stop, cluster.Erase, cluster.NewAddress}, f.Kind)
+	isRestart := f.Kind.EndsNodes() && f.Kind != cluster.Upgrade
 	return isRestart && slices.ContainsFunc(e.Writes, func(w history.Entry) bool {
 		return isChosen(w) && w.End < until && e.showsSinceStart(f, node, w)
 	})

@@ -18,7 +18,7 @@ const (
 	Unexpected  = "unexpected"           // something was found that should not be there
 	Missing     = "missing"              // something was not found
 	WrongStatus = "wrong-status"         // unexpected HTTP status
-	WrongCode   = "wrong-code"           // unexpected code in the body
+	WrongCode   = reports.WrongCode      // unexpected code in the body
 	WrongBody   = "wrong-body"           // unexpected text or value in the body
 	WrongType   = "wrong-type"           // unexpected payload type
 	NoAnswer    = "no-answer"            // a request was not answered

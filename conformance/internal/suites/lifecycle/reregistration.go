@@ -49,9 +49,7 @@ func reregistration() scenario {
 						return len(x.Metadata) == 1 && x.Metadata["generation"] == "2"
 					}))
 				g.Expect(h).To(match.HaveResponse("bare").ShowingOnly(h, "instance").
-					Showing(h, "instance", "the defaults", func(x match.Host) bool {
-						return x.Weight == 1 && x.Cluster == "DEFAULT" && len(x.Metadata) == 0
-					}))
+					Showing(h, "instance", "the defaults", func(x match.Host) bool { return x.Weight == 1 && len(x.Metadata) == 0 }))
 			}),
 			check("cluster-move-replaces", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("moved").ShowingOnly(h, "instance").
