@@ -1,5 +1,5 @@
 // Package clients tests whether a client library does its part of the Nacos protocol. The library runs in an adapter, a small program
-// that docs/adapters.md describes. Reference servers inject faults, and record what the library does.
+// that docs/reference/adapter-protocol.md describes. Reference servers inject faults, and record what the library does.
 //
 //	log, err := clients.Run(ctx, clients.Options{Adapter: clients.Command("python adapter.py")})
 //

@@ -32,7 +32,7 @@ const (
 type WatchOptions struct {
 	// Options select the checks. Faults that no selected check needs are left out.
 	engine.Options
-	// Command is the program with its arguments. It gets the servers in variables and placeholders; see docs/watch.md.
+	// Command is the program with its arguments. It gets the servers in variables and placeholders; see docs/clients.md.
 	Command []string
 	// Screen and Log get the output of the application line by line, without secrets. Both may be nil.
 	Screen, Log io.Writer

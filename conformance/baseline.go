@@ -17,7 +17,7 @@ import (
 // BaselineFile is the name of a baseline in the directory of its run.
 const BaselineFile = baseline.FileName
 
-// Baseline has the verdicts and the whole answers of a run, for the comparison with a later run; see docs/reference/baseline.md.
+// Baseline has the verdicts and the whole answers of a run, for the comparison with a later run; see docs/gate.md.
 type Baseline struct{ file *baseline.File }
 
 // NewBaseline returns an empty baseline for Options.Keep.

@@ -18,7 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// ExploreOptions say which servers get the same generated sequences of requests; see docs/explore.md.
+// ExploreOptions say which servers get the same generated sequences of requests; see docs/testing-a-server.md.
 type ExploreOptions struct {
 	// Source provides the target, and Against the server to compare it with. The caller closes both.
 	Source, Against fixtures.Source

@@ -31,7 +31,7 @@ type Options struct {
 	// OneWay leaves out the checks for which the server must reach this machine: those of health checks and of pushes over UDP. Run
 	// does so by itself if the server is certainly behind a tunnel.
 	OneWay bool
-	// Sweep adds the area sweep, which sends thousands of generated cases to all routes; see docs/reference/sweep.md.
+	// Sweep adds the area sweep, which sends thousands of generated cases to all routes; see docs/testing-a-server.md.
 	Sweep bool
 	// Operations adds routes to the sweep of a run with Keep or Baseline, on a server whose data ends with the run. It may be nil.
 	Operations *Operations

@@ -13,10 +13,13 @@ import (
 
 const chineseEnding = ".zh-CN.md"
 
+// endOfTutorial ends the part of a guide that is translated.
+const endOfTutorial = "<!-- TestTutorials runs the commands above this line. -->"
+
 func TestTranslationsHaveTheSameCommandsAndOutput(t *testing.T) {
 	pages := []string{filepath.Join(root, "README.md")}
-	for page := range repository.Files(t, "tutorials", ".md") {
-		if !strings.HasSuffix(page, chineseEnding) {
+	for page, text := range repository.Files(t, ".", ".md") {
+		if strings.Contains(text, endOfTutorial) {
 			pages = append(pages, page)
 		}
 	}
@@ -47,14 +50,16 @@ func TestIndexHasEveryPage(t *testing.T) {
 	}
 }
 
-// codeOf returns the lines of the code blocks of a page, without their comments.
+// codeOf returns the lines of the code blocks of a page up to the end of its tutorial, without their comments.
 func codeOf(t *testing.T, page string) (lines []string) {
 	t.Helper()
 	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, block := range fence.FindAllStringSubmatch(string(text), -1) {
+
+	translated, _, _ := strings.Cut(string(text), endOfTutorial)
+	for _, block := range fence.FindAllStringSubmatch(translated, -1) {
 		for line := range strings.Lines(block[2]) {
 			code, _, _ := strings.Cut(line, " # ")
 			lines = append(lines, strings.TrimRight(code, " \n"))

@@ -35,5 +35,5 @@ func (x *examination) grayReleases(ctx context.Context, deployment harm.Deployme
 	x.add(Note, "gray-releases", "The nodes of this cluster do not start again if it has a beta or another gray release.", evidence,
 		"Publish none. If it has one, restart no node before you replace Nacos by 2.5.2, 3.1.0 or later, node by node and with "+
 			"nacos.config.gray.compatible.model=false. It has some if an earlier release of nacos-tck has run its conformance tests "+
-			"here; docs/reference/harmful-writes.md has the steps.")
+			"here; docs/repairs.md has the steps.")
 }

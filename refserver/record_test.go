@@ -376,7 +376,6 @@ func TestRecordLeavesOutForwardedRequests(t *testing.T) {
 	})
 }
 
-// TestClientComesBackAfterAnOutage has the example of docs/embedding.md.
 func TestClientComesBackAfterAnOutage(t *testing.T) {
 	record := new(refserver.Record)
 	server := refserver.RunT(t, refserver.WithRecord(record))

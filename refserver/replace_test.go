@@ -331,7 +331,6 @@ func TestReplaceRefusesRunningServersAndDataDirectories(t *testing.T) {
 	}
 }
 
-// TestReplaceOverTCP has the example of docs/embedding.md.
 func TestReplaceOverTCP(t *testing.T) {
 	t.Parallel()
 	cluster := refserver.RunCluster(t, 3, refserver.WithLine("1.4"))

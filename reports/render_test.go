@@ -282,7 +282,7 @@ func TestReportHasTheAgreedShape(t *testing.T) {
 // TestDocumentationHasTheMeanings: a user finds the same words in the report, in the help text and in the guide.
 func TestDocumentationHasTheMeanings(t *testing.T) {
 	g := NewWithT(t)
-	guide, err := os.ReadFile("../docs/reading-a-report.md")
+	guide, err := os.ReadFile("../docs/reference/reports.md")
 	g.Expect(err).NotTo(HaveOccurred())
 	for _, v := range reports.Verdicts() {
 		g.Expect(string(guide)).To(ContainSubstring("| `%s` | %s |\n", v, v.Meaning()))

@@ -21,7 +21,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
-// javaApplication is a JVM with the adapter of the Java client, which does what an application of a fleet does. docs/adapters.md has
+// javaApplication is a JVM with the adapter of the Java client, which does what an application of a fleet does. The adapter protocol has
 // the protocol. It reaches the nodes through separate listeners, at which the tap counts.
 type javaApplication struct {
 	model    *application

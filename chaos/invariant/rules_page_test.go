@@ -39,10 +39,10 @@ known:
 | lasts | they are wrong for at most so long: one-read, a-while, to-the-end, for-good | a-while |
 | data, fault, written | the violation has one of the words | any |
 | given | the violation has all the words | any |
-| read, lastWrite | it lists that [operation](sweep.md) | any |
+| read, lastWrite | it lists that [operation](routes.md) | any |
 | writes | the item gets these operations in this order; a\|b stands for either | any |
 
-for-good is to-the-end, although the run has [changed the service](read-back.md#a-cache-or-a-loss) of the item.
+for-good is to-the-end, although the run has registered another instance in the service of the item, which renews its cache.
 
 ## Words
 
@@ -53,7 +53,7 @@ for-good is to-the-end, although the run has [changed the service](read-back.md#
 
 Any server gets the reason code of a rule that covers its violation. That code excuses only an official release with the defect.
 A release that nobody has examined is presumed to have the defects of the release before it.
-Some codes have no signature, because [their invariants give them](chaos-rules.md#what-a-known-defect-excuses).
+Some codes have no signature, because their invariants give them. `go doc ./chaos/invariant` says what those cover.
 
 | defect | releases | scenario that can show it | invariant | reason code | where |
 |---|---|---|---|---|---|

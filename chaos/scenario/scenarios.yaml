@@ -1,4 +1,4 @@
-# The scenarios of `nacos-tck chaos`. docs/chaos.md describes the format.
+# The scenarios of `nacos-tck chaos`. docs/reference/chaos-files.md describes the format.
 scenarios:
   - name: steady
     description: Clients come and go without any fault.

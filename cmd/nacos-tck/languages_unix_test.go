@@ -6,7 +6,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -23,25 +22,21 @@ const javaMain = `class Main {
 }
 `
 
-// TestGuidesOfOtherLanguages runs the code of the page.
+// TestGuidesOfOtherLanguages runs the helpers that docs/serve.md offers.
 func TestGuidesOfOtherLanguages(t *testing.T) {
 	t.Parallel()
-	page, err := os.ReadFile("../../docs/other-languages.md")
-	if err != nil {
-		t.Fatal(err)
-	}
 	directory := t.TempDir()
 	env := append(commandEnv(t), "JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC") // for a cheaper start of Java
 	for _, c := range []struct{ language, needs, command, file string }{
-		{"python", "python3", "python3", "guide.py"}, {"js", "node", "node", "guide.mjs"}, {"java", "javac", "java", "Guide.java"},
+		{"python", "python3", "python3", "nacos_test.py"}, {"js", "node", "node", "nacos.test.mjs"}, {"java", "javac", "java", "NacosServer.java"},
 	} {
 		t.Run(c.language, func(t *testing.T) {
-			block := regexp.MustCompile("(?s)```" + c.language + "\n(.*?)```").FindStringSubmatch(string(page))
-			if block == nil {
-				t.Fatalf("expected code in %s, found none", c.language)
+			example, err := os.ReadFile(filepath.Join("../../docs/examples", c.file))
+			if err != nil {
+				t.Fatal(err)
 			}
 			testenv.Program(t, c.needs)
-			code, file := block[1], filepath.Join(directory, c.file)
+			code, file := string(example), filepath.Join(directory, c.file)
 			if c.language == "java" {
 				code = strings.Replace(code, "/**", javaMain+"/**", 1)
 			}

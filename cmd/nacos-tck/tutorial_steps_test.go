@@ -12,8 +12,11 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// endOfSteps stands before the last section of a tutorial, whose commands need a real server.
-const endOfSteps = "<!-- TestTutorials runs the commands above this line. -->"
+// These lines enclose the tutorial of a guide. Its other commands need a real server.
+const (
+	startOfSteps = "<!-- TestTutorials runs the commands below this line. -->"
+	endOfSteps   = "<!-- TestTutorials runs the commands above this line. -->"
+)
 
 var (
 	fencedBlock  = regexp.MustCompile("(?ms)^```(\\w*)\n(.*?)\n```$")

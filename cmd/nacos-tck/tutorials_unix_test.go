@@ -34,11 +34,19 @@ func TestTutorials(t *testing.T) {
 	testenv.Long(t)
 	testenv.Repetitive(t)
 	t.Parallel()
-	for page, text := range repository.Files(t, "../../docs/tutorials", ".md") {
-		if strings.HasSuffix(page, ".zh-CN.md") {
-			continue
+
+	tutorials := map[string]string{}
+	for page, text := range repository.Files(t, "../../docs", ".md") {
+		if _, tutorial, hasTutorial := strings.Cut(text, startOfSteps); hasTutorial {
+			tutorials[filepath.Base(page)] = tutorial
 		}
-		t.Run(filepath.Base(page), func(t *testing.T) {
+	}
+	if len(tutorials) != 4 {
+		t.Fatalf("expected the four tutorials that docs/README.md announces, found %d", len(tutorials))
+	}
+
+	for page, text := range tutorials {
+		t.Run(page, func(t *testing.T) {
 			t.Parallel()
 			steps, err := tutorialSteps(text)
 			if err != nil {

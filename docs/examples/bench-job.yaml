@@ -1,4 +1,4 @@
-# Four load generators send one load. "nacos-tck bench --kube" needs no such file; see "Several machines" in bench.md.
+# Four load generators send one load. "nacos-tck bench --kube" needs no such file; see "Measure a server" in bench.md.
 # The ConfigMap nacos-tck-bench has TARGET (http://nacos-cs:8848), RATE, and START (2030-01-02T15:04:05Z), by which all pods must run.
 # For the result: kubectl logs --selector job-name=nacos-tck-bench --tail -1 > workers.log; nacos-tck bench merge workers.log --out all
 apiVersion: batch/v1

@@ -64,7 +64,7 @@ func TestThePageOfTheTable(t *testing.T) {
 	var page strings.Builder
 	page.WriteString("# What Nacos stores\n\n<!-- Generated from upgrade/snapshot/stored.yaml by make generate. -->\n\n" +
 		"Every column of the official schemas from 1.4 to 3.2, and every field of services, clusters, instances and switches, with what a\n" +
-		"[snapshot](../snapshot.md) does about it.\n")
+		"[snapshot](../upgrade.md#snapshots) does about it.\n")
 	for _, part := range []struct{ status, title string }{
 		{statusCompared, "Saved and compared"},
 		{statusUnreadable, "Not readable: named in the output"},

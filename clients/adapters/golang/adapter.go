@@ -1,4 +1,4 @@
-// Package golang is the adapter of nacos-sdk-go, the official Go client. nacos-tck has it built in. docs/adapters.md describes the
+// Package golang is the adapter of nacos-sdk-go, the official Go client. nacos-tck has it built in. docs/reference/adapter-protocol.md describes the
 // protocol that it speaks.
 //
 // clients/adapters/install copies this package and protocol.go of package adapter into a module that requires only the SDK. So the

@@ -1,4 +1,4 @@
-// The adapter of nacos, the official client for Node.js. docs/adapters.md describes the protocol that it speaks.
+// The adapter of nacos, the official client for Node.js. docs/reference/adapter-protocol.md describes the protocol that it speaks.
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
 import { failure, send } from './protocol.js';

@@ -1,4 +1,4 @@
-"""The adapter of nacos-sdk-python 2 and 3. docs/adapters.md describes the protocol that it speaks."""
+"""The adapter of nacos-sdk-python 2 and 3. docs/reference/adapter-protocol.md describes the protocol that it speaks."""
 
 import asyncio
 import json

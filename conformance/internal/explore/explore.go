@@ -1,5 +1,5 @@
 // Package explore sends the same generated sequences to two servers, and reports the differences that repeat. Package sequence makes
-// and shortens the sequences, and package compare finds the differences. docs/explore.md describes a run.
+// and shortens the sequences, and package compare finds the differences. docs/testing-a-server.md describes a run.
 package explore
 
 import (

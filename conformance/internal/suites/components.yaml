@@ -1,4 +1,5 @@
-# The components of the architecture of Nacos. requirements are ids of requirements, or prefixes of them that end before a dot. rest says
+# The components of the architecture of Nacos: https://nacos.io/docs/latest/architecture/.
+# requirements are ids of requirements, or prefixes of them that end before a dot. rest says
 # what else tests the component, or why no client can.
 
 - name: Service management
@@ -23,7 +24,7 @@
   requirements: [ops.start-mode, ops.function-mode, naming.operator.ready]
 - name: Consistency
   requirements: [naming.cluster, config.cas-one-winner, lock]
-  rest: "[Chaos runs](../chaos.md) test it under faults."
+  rest: "Chaos runs test it under faults."
 - name: Storage
   requirements: [config.stored, namespace.stored, config.acknowledged-is-stored, config.database-closed]
   rest: "`--mysql` runs all checks on an external database."

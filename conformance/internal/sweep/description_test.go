@@ -40,7 +40,7 @@ func TestEachRouteIsDescribedOrOmitted(t *testing.T) {
 		}
 	}
 
-	page := []byte("# Routes\n\nAll routes of the reference server, and the checks of [the sweep](sweep.md) that send them. " +
+	page := []byte("# Routes\n\nAll routes of the reference server, and the checks of [the sweep](../testing-a-server.md) that send them. " +
 		"`make generate` writes this page.\n\n| route | lines | checks, or why the sweep leaves such routes out |\n|---|---|---|\n")
 	for _, route := range slices.Sorted(maps.Keys(lines)) {
 		text := cmp.Or(strings.Join(checks[route], ", "), reasons[route])

@@ -1,4 +1,4 @@
-//! The adapter for the crate nacos-sdk. docs/adapters.md has the protocol.
+//! The adapter for the crate nacos-sdk. docs/reference/adapter-protocol.md has the protocol.
 
 mod config;
 mod naming;

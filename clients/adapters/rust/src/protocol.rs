@@ -1,4 +1,4 @@
-//! The messages of docs/adapters.md.
+//! The messages of docs/reference/adapter-protocol.md.
 
 use nacos_sdk::api::error::Error as SdkError;
 use serde::Deserialize;

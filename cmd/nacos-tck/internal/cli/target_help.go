@@ -30,7 +30,7 @@ func TargetsTopic() *cobra.Command {
 		Long: `These flags name a server, and say how to reach or start it. They mean the same in every command that has them.
 
 conformance, bench, chaos and upgrade can start servers; without a target they use the built-in reference server.
-Only conformance and doctor have --in-cluster. See docs/targets.md and docs/kubernetes.md.
+Only conformance and doctor have --in-cluster. See docs/targets.md.
 
 ` + help.AllFlags(withAllFlags),
 	}

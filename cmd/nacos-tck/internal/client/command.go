@@ -45,7 +45,7 @@ func New() *cobra.Command {
 		Short: "Test whether a client library reconnects, restores its data and keeps its caches",
 		Long: `Test whether a client library does its part of the protocol: heartbeats, reconnection, failover, redo, caches and login.
 
-The library runs in an adapter, a small program that takes commands as lines of JSON; see docs/adapters.md. Without --adapter,
+The library runs in an adapter, a small program that takes commands as lines of JSON; see docs/clients.md. Without --adapter,
 the built-in nacos-sdk-go is tested. That run fails, because the library has defects; see docs/results/clients.md.
 
 No server is needed: each scenario has its own reference servers on loopback addresses, its own process of the adapter, and its

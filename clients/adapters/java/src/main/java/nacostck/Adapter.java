@@ -18,7 +18,8 @@ import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The adapter of nacos-client. docs/adapters.md describes the protocol that it speaks. It is compiled with the newest client, and runs
+ * The adapter of nacos-client. docs/reference/adapter-protocol.md describes the protocol that it speaks.
+ * It is compiled with the newest client, and runs
  * with each since 1.4: the JVM looks for a method only when it is called, and the capabilities say which ones exist.
  */
 public final class Adapter {
