@@ -1,7 +1,8 @@
 package decision
 
 // Crashes has the reasons of the runs in which each build has crashed or hung. A crash is severe, so no run without a crash clears it.
-// Only a crash of the old build does, one for each crash of the tested build.
+// Only a crash of the old build does, one for each crash of the tested build. If both builds crash in one run of three, about
+// 5 % of the gates still end with a crash.
 type Crashes struct{ New, Old []string }
 
 // mostCrashes is the number of crashes after which a build is not tested again.

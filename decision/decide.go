@@ -1,5 +1,5 @@
 // Package decision decides whether a failure counts, for every kind of run. It sends nothing, and all its functions are pure.
-// docs/reference/decision.md has the same rules for users, with their error rates.
+// docs/reference/decision.md has the main rules for users, with their error rates.
 //
 // A check fails with symptoms. Each symptom that no rule allows is a finding, and has a severity (severity.go).
 //

@@ -1,22 +1,3 @@
-// Package requirements is the catalogue of what a Nacos server must do. Each area is a YAML file, whose format is described
-// in file.go.
-//
-// A value begins at a line or a release, and holds up to the next one. If a release serves none of the APIs that the checks of a
-// requirement use, the requirement does not apply to it and needs no entry.
-//
-// docs/new-release.md says how to add a release.
-//
-// The variants of a requirement name its checks. The variant http stands for one check over each of v1, v2 and v3, legacy
-// for v1 and v2 alone.
-//
-// The folder client has the requirements for client libraries, in the same format. They are the same for all releases, and their
-// variants are plain names.
-//
-// The file specification.yaml lists the rules of the official specification of Nacos, which the requirements cite. The file
-// divergences.yaml lists where the reference server differs from Nacos.
-//
-// Loading the suites fails unless they agree with the catalogue on every check. fixtures/harm and upgrade/plan/rules.yaml name a defect
-// by its id, and get its releases through "make generate".
 package requirements
 
 import (

@@ -90,7 +90,7 @@ type defectEntry struct {
 	FixUnknown bool `yaml:"fixUnknown"`
 	// FixSource begins the sentence "… that 3.2.4 fixes it", as in "The manual says". A fix in a release that was not recorded needs it.
 	FixSource string `yaml:"fixSource"`
-	// Only are the conditions that a deployment with the defect meets: cluster, single, embedded-storage, mysql, authentication.
+	// Only are the conditions that a deployment with the defect meets; see Condition.
 	Only []Condition `yaml:"only"`
 	// Severe is true if the checks can fail with open access, or with data that a read lacks. Otherwise the defect excuses neither.
 	Severe bool `yaml:"severe"`

@@ -1,6 +1,9 @@
 // Package baseline keeps the whole answers of a run, and finds what a later run answers differently. It sends nothing.
 // The status alone is not enough: clients notice a lost property, although the status is still 200.
-// docs/reference/baseline.md has the rules.
+//
+// The status, the code, the text, each property, the order of lists and the headers that clients read all count, also in the reads of
+// the effect of a write. A time or the id of a row counts only by its relations (relations.go). masks.go has what is left out. A value
+// or an order that varies within the baseline is left out too.
 //
 // A new mask is a row with "since" in masks.go, and has an example in masks_test.go.
 package baseline

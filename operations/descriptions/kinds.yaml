@@ -1,4 +1,4 @@
-# The values that each parameter of a kind gets. docs/reference/sweep.md explains the classes and the notation.
+# The values that each parameter of a kind gets. Class in testcase/kinds.go explains the classes, and request.go the notation.
 name:
   valid: [$_x]
   unusual: ["$.x:x", <upper>, $*, $%41, "$'", $+x&x=1, "$ x", $中, "$,(\\"]

@@ -1,5 +1,9 @@
 // Package explore sends the same generated sequences to two servers, and reports the differences that repeat. Package sequence makes
 // and shortens the sequences, and package compare finds the differences. docs/testing-a-server.md describes a run.
+//
+// A run compares the outcome of each request, the entries of lists in any order, the properties that clients read, and what each
+// subscriber and listener was told last. Times, ids, the number of pushes and the data of others never count. No sequence has
+// switches, restarts, pushes over UDP, health checks, releases for a tag, malformed messages, or two writes at the same moment.
 package explore
 
 import (

@@ -64,6 +64,7 @@ func (p *player) expireMetadata(steps sequence.Sequence) {
 
 // removedOverGRPC returns the configurations that a client may publish over gRPC, but not delete over HTTP. By default, Nacos 3 lets
 // only administrators do that. And in older releases, only gRPC has a namespace with the id public.
+// The journal has only deletions over HTTP, so such a configuration stays after a killed run. Its data id begins with tck-config-.
 func (side *side) removedOverGRPC(steps sequence.Sequence, names sequence.Names) (configs []api.Config) {
 	for _, step := range steps {
 		if step.Version() != api.GRPC || !step.Operation().ChangesConfig() {

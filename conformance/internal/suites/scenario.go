@@ -1,7 +1,3 @@
-// Package suites defines how suites are written: as scenarios with their checks. The suites are in the folders below, one for
-// each area. docs/writing-checks.md explains how to write one.
-//
-// A server must give the same symptoms in every run, so no suite may range over a map. internal/test/architecture tests that.
 package suites
 
 import (

@@ -1,5 +1,8 @@
 // Package sweep sends a fixed list of cases to every route of a server, and compares the answers with those of an official release, or
-// with those of a baseline. The cases are derived from the description of the API; docs/reference/sweep.md has the rules.
+// with those of a baseline. The cases are derived from the description of the API.
+//
+// Each route has a check for its cases, such as config.sweep.publish.v2. The strict check config.sweep.wording.publish-v2 has its
+// statuses, codes and texts, and auth.sweep.callers.publish-v2 has its request from other callers.
 //
 // This package assembles the scenarios and checks. operations/testcase makes the cases, send sends them, aging lets data age,
 // operations/view reduces the answers, and judge decides.

@@ -1,5 +1,8 @@
 // Package cluster is the suite of its area: whether the nodes of a cluster without faults agree. Its scenarios write at every node
 // and read at every node. The names of their steps end in the number of the node: "register@2".
+//
+// All nodes need the same login, and gRPC at their main port + 1000. Nodes with embedded storage that share an IP address need
+// different values of nacos.core.snowflake.worker-id, or simultaneous publications fail.
 package cluster
 
 import (

@@ -1,5 +1,8 @@
 // Package judge compares answers with recordings and baselines, and decides the checks of the sweep. It sends nothing.
 // Verdict shows the steps.
+//
+// Against a recording, lists count in any order, and only with the properties that clients and operators read. Ids and times must only
+// be present, and further properties are allowed. A server with any database may answer as Nacos does with Derby or with MySQL.
 package judge
 
 import (

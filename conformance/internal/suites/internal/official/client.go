@@ -4,6 +4,12 @@
 // one property here. The rules in this package are about values that must fit each other, such as the name of a service in its list.
 // The client for C# has no adapter, so source.go has its rules.
 //
+// The measurements change one property at a time, so two changes together are not covered. All clients acknowledge pushes as the Java
+// client does. The clients for Rust and C# can learn of a change by their next query, after a minute; that counts as broken.
+//
+// All scenarios of a run use the server at once, from one address. So a task can fail although one application alone works: Polaris
+// stops all pushes after a push without an acknowledgement, and gonacos pushes only to the newest connection from each address.
+//
 // The same scenarios run for every client, and package reports derives its table of clients from their checks. A new client needs a row
 // in table.go, its name in reports/client_results.go, its variants in compat.yaml, and its mutants in refserver/mutants/clients.go.
 package official
