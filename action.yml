@@ -5,7 +5,9 @@ inputs:
     description: conformance, bench, chaos or client
     default: conformance
   target:
-    description: Address of the server, such as http://127.0.0.1:8848. Without it, the built-in reference server is tested.
+    description: >-
+      Address of the server, such as http://127.0.0.1:8848. The action waits up to two minutes for it.
+      Without target, process and dist, the built-in reference server is tested.
     default: ""
   process:
     description: Command that starts the server, such as ./server --port {port}. It is used instead of target.
@@ -14,19 +16,23 @@ inputs:
     description: A build of Nacos to start, as a folder or an archive. In the path of an archive, * can stand for the version.
     default: ""
   expectations:
-    description: The file with accepted changes and known failures. For bench, it needs base.
+    description: The file with accepted changes and known failures, after actions/checkout. For bench, it needs base.
     default: ""
   adapter:
     description: For client, the command that starts the adapter, such as python adapter.py. Without it, nacos-sdk-go is tested.
     default: ""
   flags:
-    description: Other flags of the command, such as --level must or --threshold 'p99<20ms'
+    description: >-
+      Other flags of the command, such as --level must or --threshold 'p99<20ms'.
+      Quotes group words. Nothing else is special, not even a backslash.
     default: ""
   results:
-    description: Directory for the reports, another one for each use in a job. They are also kept as an artifact of the job.
+    description: >-
+      Directory for the reports, another one for each use in a job. They are also kept as an artifact of the job.
+      Its name is nacos-tck-JOB-INDEX- and a random suffix, so download it with a pattern.
     default: nacos-tck-results
   inconclusive:
-    description: What exit code 2 does, with which the run could not decide (fail or warn)
+    description: What exit code 2 does, with which the run could not decide (fail or warn). After warn, the output exit-code is still 2.
     default: fail
   scenario:
     description: For bench, the name or the file of the scenario; with base also all
@@ -39,11 +45,14 @@ inputs:
   base:
     description: >-
       The old build to compare with. For conformance and bench, it is a start command, a distribution, an image or an address.
-      For chaos, it is any of these but an address.
+      For chaos, it is any of these but an address. The path of an archive may have a * that matches one file.
       For client, it is the command that starts the adapter of that build.
     default: ""
   base-key:
-    description: For conformance, a text that changes whenever the old build does, such as its commit. With it, the baseline is cached.
+    description: >-
+      For conformance, a text that changes whenever the old build or its environment does, such as its commit.
+      With it, a complete baseline is cached, also if the comparison fails.
+      The key of the cache also covers base, flags and the source of nacos-tck.
     default: ""
   max:
     description: For bench with baseline or base, the percentage by which the server may be worse, such as 10%

@@ -1,9 +1,3 @@
-// Package chaos tests whether a cluster stays correct when things break. A scenario injects faults while a workload records a
-// history, and invariants evaluate that history. It all runs on the engine of the conformance suites, with their verdicts and
-// reports. An upgrade is one more fault.
-//
-// A run with a control has three further steps. base.go runs the failed scenarios on the old build, and stores the symptoms that both
-// builds show as excuses at the end of the event log. copies.go repeats each finding on its own. again.go repeats whole scenarios.
 package chaos
 
 import (

@@ -2,7 +2,8 @@ package compare
 
 import "github.com/nacos-tck/nacos-tck/bench/result"
 
-// Scaling compares the highest rates of two clusters of different sizes.
+// Scaling compares the highest rates of two clusters of different sizes. Nodes that nacos-tck starts share the processors of one
+// machine, so a larger cluster then shows only the cost of replication.
 type Scaling struct {
 	// Efficiency is the rate per node of the second cluster, as a fraction of that of the first.
 	Efficiency float64

@@ -28,6 +28,9 @@ import (
 const FleetVersion = 3
 
 // Fleet is a changing number of applications that behave as the official Java clients do. Call one method at a time.
+//
+// Unlike real applications, they share one token, one source address and the default namespace. They have no persistent instances,
+// and a crash always closes their connections.
 type Fleet struct {
 	session *Session
 	shape   result.Shape

@@ -1,11 +1,3 @@
-// Package invariant has what must hold in every chaos run, as pure functions of its history.
-//
-// Each invariant is a row in invariant.go, and has a mutant in chaos/mutants_test.go. During is the one table of what must work during
-// each fault; a new call there needs its defect in chaos/generated_test.go. A part of the workload has its name in fixtures/parts.go,
-// and its invariants in parts.go.
-//
-// Each violation gets a reports.Signature (signature*.go). A known defect is a rule over those signatures in the catalogue, so it needs
-// code only for a circumstance that no word names yet.
 package invariant
 
 import (

@@ -1,7 +1,13 @@
 // Package readback makes the described writes on a cluster, and sends the described reads to every node. It has no model of Nacos:
 // the node that has acknowledged a write must show the write, and its answer is then the expected answer of all nodes.
 //
-// Start records the requests, and Evaluate is a pure function of that recording. docs/reference/read-back.md has the rules.
+// Start records the requests, and Evaluate is a pure function of that recording.
+//
+// An item is some data with its own names, such as a service with its instances. Each write comes before, during or after the faults,
+// often at another node than the write before it. An upgrade has no read-back, because the new release has other endpoints and answers.
+//
+// An answer counts once the write has had its time for replication, but not during a fault or the time for recovery. A wrong answer
+// must come twice in a row. Answers are compared with the masks of the gate, and lists have no order. finding.go has the reason codes.
 package readback
 
 import (

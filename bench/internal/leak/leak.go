@@ -4,6 +4,9 @@
 // a second round, and then a third round of twice the size, which also finds the cause: from heap dumps the field that holds
 // the objects, and otherwise from a reading after each kind of items.
 //
+// The search misses a leak that both servers have, a single array that grows, and anything in a container. It also misses leaks of logins,
+// of the console or of faults in a cluster, and a leak that needs one particular update through one particular endpoint.
+//
 // The kinds of items come from itemTypes in operations/descriptions. Only a client that misbehaves needs a row in traffic/kinds.go.
 package leak
 
