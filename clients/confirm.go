@@ -137,6 +137,7 @@ func (c confirmation) repeatSuspects(ctx context.Context) {
 	}
 
 	// A race can need the load of a whole run. So the old build gets that load again before the new build is blamed for a rare loss.
+	// A race that both builds have in only one of 25 runs can still be blamed on the new build.
 	const mostWholeRuns = 2
 	for run := 0; run < mostWholeRuns && hasBase && suspects.HasUncleared() && ctx.Err() == nil; run++ {
 		round := suspect.WholeChecks(c.selectedChecks())

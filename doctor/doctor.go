@@ -1,5 +1,24 @@
 // Package doctor finds out why a client cannot connect to a Nacos server, or does not find a service or a configuration. It does what
 // the client does, with the client's account, and concludes only from that. Lists for administrators add hints. It changes nothing.
+//
+// # Ids of findings
+//
+// Programs read these ids from --json, so they never change. Search for an id in quotes to find its causes.
+//
+//   - Reaching the server: main-port, tls, certificate, grpc-port, long-connection, long-poll, shared-connection, unregistered,
+//     setup-ack, connection-limit, rate-limit, server-list, load-balancer, clock, assumption
+//   - Accounts: login, token, permission, server-identity
+//   - The client: client-version, client-log, client-proxy, seata-cluster
+//   - Names: invalid-name, namespace, other-place, public-namespace, empty-namespace
+//   - Services: no-instances, no-usable-instance, unhealthy-instances, protection-threshold, local-address, instance-address,
+//     repeated-address, instance-type
+//   - Configurations: no-config, similar-config, config-not-served, config-content, config-beta, config-listener, config-differs,
+//     config-failover
+//   - The servers: function-mode, server-error, server-status, member-state, raft-leader, raft-format, no-answer, gray-releases,
+//     upgrade-mode, mixed-versions
+//   - The files of an application: app-address, app-settings, app-import, app-refresh, app-dependency, app-encoding, app-unresolved
+//   - Kubernetes, from fixtures/launch/kube/diagnosis: kube-pod, kube-members, kube-service-port, kube-node-port,
+//     kube-headless-service, kube-storage, kube-readiness
 package doctor
 
 import (

@@ -1,5 +1,5 @@
 // Package refserver is a Nacos server for Go tests. It runs in the test's own process, starts in milliseconds on free
-// ports, and behaves like the Nacos release line that the test chooses: 1.4, 2.0, 2.5 or 3.0.
+// ports, and behaves like the Nacos release line that the test chooses with [WithLine].
 //
 //	func TestOrders(t *testing.T) {
 //		server := refserver.RunT(t)
@@ -26,7 +26,7 @@
 // # Time
 //
 // [Server.Advance] moves the server's clock forward and does everything that is due until then. In a testing/synctest
-// bubble, use [WithListeners] with an in-memory network.
+// bubble, use [WithMemoryNetwork].
 //
 // # Faults
 //
@@ -38,6 +38,15 @@
 //   - All connections: [Server.CloseConnections], [Server.RefuseConnections]
 //   - The server: [Server.Restart], [Server.RestartKeepingState], [WithStartupDelay]
 //   - The list of servers: [StartAddressServer]
+//
+// [Always] in place of a count makes a fault last until [Server.ClearFaults]. A restart closes all connections, so call
+// CloseIdleConnections on your HTTP client before its next POST.
+//
+// # Clusters
+//
+// [RunCluster] starts several servers, and [Cluster] has their faults. A write of persistent data succeeds once a majority has it.
+// Without a majority, writes fail with the errors of Nacos, and reads return what the node knows. Ephemeral instances reach the other
+// nodes after a second or two. Requests that remove members or spread connections evenly have no effect.
 //
 // # Options
 //

@@ -13,7 +13,8 @@ import (
 // request log end with the old one.
 //
 // Like real servers, line 2.0 takes over the services, persistent instances and switches of line 1.4, and later lines do not see
-// them. So that no file loses data this way, servers with WithDataDir cannot be replaced.
+// them. So that no file loses data this way, servers with WithDataDir cannot be replaced. Schemas of databases and damaged Raft logs
+// are not imitated.
 func (c *Cluster) Replace(i int, opts ...Option) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -4,6 +4,9 @@
 // A rule is a row with its consequence in that file, and a finder in cause.go names each cause and its edit. schema.yaml has the
 // columns of the database, and fixtures/upgradefacts/settings.yaml has the settings. There are no rules about names: package trial
 // writes the data to reference servers.
+//
+// Programs read the ids of findings from --json, so the ids never change. To list them, run grep 'id: ' rules.yaml. Package trial adds
+// data-refused and data-read-differently, and the command adds same-version.
 package plan
 
 import (

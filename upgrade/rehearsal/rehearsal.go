@@ -1,5 +1,8 @@
 // Package rehearsal prepares the rehearsal of an upgrade: servers that are like those of the user, their data, and the runbook.
 // Package chaos runs the upgrade itself.
+//
+// Like the runbook, a cluster of distributions or images starts a new release without the Raft logs that the release cannot read.
+// Servers from a command of the user keep their logs.
 package rehearsal
 
 import (

@@ -1,5 +1,10 @@
 // Package watch runs an upgrade as a chaos scenario. Besides the history of the clients, it records the versions, modes and Raft
 // groups of the nodes, and what has become of the data of the user. Its checks and its summary are pure functions of that.
+//
+// Besides the limits in docs/upgrade.md, these bad upgrades pass:
+//
+//   - Betas or exports fail in a cluster of 1.x or 2.0 with embedded storage. Only the core tier of the conformance checks counts there.
+//   - After an upgrade from 1.x, pushes over UDP are blocked at a further node. Before it, only the first node sends pushes to the run.
 package watch
 
 import (

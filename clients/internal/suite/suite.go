@@ -1,4 +1,7 @@
 // Package suite has the scenarios and checks for the requirements of clients.
+//
+// A race may show in some runs only, so a pass does not prove that a library has none. No scenario has a listener that removes
+// listeners in its callback. Pushes over UDP go to the address that the client names, which must be reachable on this machine.
 package suite
 
 import (

@@ -160,7 +160,7 @@ func (r *reader) searchServices(ctx context.Context) client.Result[counts] {
 }
 
 // readServicesOfClients is for v3, which has no search for services. It reads the namespaces in which a client has registered an
-// instance, and of which no service is listed yet.
+// instance, and of which no service is listed yet. So it can miss an empty or a new service in a namespace that was never created.
 func (r *reader) readServicesOfClients(ctx context.Context) {
 	type published struct{ NamespaceID, ServiceName string }
 

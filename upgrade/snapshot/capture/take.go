@@ -1,4 +1,7 @@
 // Package capture reads the state of any server as a snapshot, over the APIs for administrators.
+//
+// A list that is empty or short is checked against the server's own counts, such as configCount and ipCount. The lists of members,
+// of gRPC connections and of a client's services have no count, so a row that a server silently leaves out goes unnoticed.
 package capture
 
 import (

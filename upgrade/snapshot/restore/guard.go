@@ -21,7 +21,8 @@ import (
 )
 
 // Nearly every write of Nacos replaces what it finds. So each write follows a read of its item, and is sent only if that read has
-// succeeded and shows the item as the plan saw it.
+// succeeded and shows the item as the plan saw it. A write of somebody else between the two can still be overwritten. Only the
+// server can prevent that: it does so for new namespaces and accounts, and since Nacos 2.3 for the contents of plain configurations.
 
 // errWrittenMeanwhile says that a step was not taken, because somebody else has written its item.
 var errWrittenMeanwhile = errors.New("somebody has written it meanwhile")
