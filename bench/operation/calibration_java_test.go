@@ -21,8 +21,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
-// javaApplication is a JVM with the adapter of the Java client, which does what an application of a fleet does. The adapter protocol has
-// the protocol. It reaches the nodes through separate listeners, at which the tap counts.
+// javaApplication is a JVM with the adapter of the Java client, which does what an application of a fleet does.
+// It reaches the nodes through separate listeners, at which the tap counts.
 type javaApplication struct {
 	model    *application
 	process  *exec.Cmd

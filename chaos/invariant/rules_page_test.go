@@ -53,7 +53,7 @@ for-good is to-the-end, although the run has registered another instance in the 
 
 Any server gets the reason code of a rule that covers its violation. That code excuses only an official release with the defect.
 A release that nobody has examined is presumed to have the defects of the release before it.
-Some codes have no signature, because their invariants give them. `go doc ./chaos/invariant` says what those cover.
+Some codes have no signature, because their invariants give them. [The package comment](../../chaos/invariant/doc.go) says what those cover.
 
 | defect | releases | scenario that can show it | invariant | reason code | where |
 |---|---|---|---|---|---|

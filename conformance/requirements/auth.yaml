@@ -289,6 +289,28 @@ requirements:
     tier: core
     expected: accessToken and a positive tokenTtl, outside of any envelope
     variants: *login
+    defects:
+      - id: login-refused-without-authentication
+        versions: [2.2.2..2.2.4]
+        only: [no-login]
+        simulatedIn: []
+        effect: While authentication is off, each login is refused with "user not found!", also with the right password.
+        scenario: steady
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              # Only a login can show a new password.
+              - code: login-refused
+                where:
+                  data: [accounts]
+                  lastWrite: [set-password]
+                  read: [login]
+                  wrong: [not-shown]
+                  lasts: to-the-end
+        workaround: Give clients no user name until authentication is on.
+        sources:
+          - measured on 2.2.3
+          - the source of 2.2.2 to 2.2.4, where JwtTokenManager makes an empty token, and then fails to read its lifetime
     sources: [spec default-auth-plugin §Login, *tables]
 
   - id: auth.token-life

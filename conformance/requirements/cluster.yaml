@@ -489,6 +489,28 @@ requirements:
                   lasts: to-the-end
         workaround: Publish the configuration again.
         sources: [measured on 3.2.2, "the source of 2.2.3 to 3.3.0-SNAPSHOT, batchInsertOrUpdate"]
+      - id: tag-not-copied
+        versions: [2.0..2.2]
+        only: [cluster, mysql]
+        simulatedIn: []
+        effect: >-
+          With an external database, only the node that gets a release for a tag serves it. The other nodes load it at their next start,
+          or after up to 6 hours.
+        scenario: steady
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              # The last write of an item can go to a node without the release. The node that has the release then has extra data.
+              - code: tag-not-copied
+                where:
+                  data: [gray-releases]
+                  given: [at-other-node, never-right]
+                  read: [get-tagged]
+                  wrong: [missing, extra, values]
+                  nodes: some
+                  lasts: to-the-end
+        workaround: Send each release for a tag to every node.
+        sources: [measured on 2.2.3, "the source of 2.0.4 to 2.2.4, where ConfigChangeClusterSyncRequestHandler ignores the tag"]
       - id: tag-returns-after-deletion
         versions: [1.4..]
         only: [cluster]

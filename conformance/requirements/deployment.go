@@ -19,10 +19,11 @@ const (
 	MySQL           Condition = "mysql"            // the configurations are in MySQL or MariaDB
 	OtherDatabase   Condition = "other-database"   // the configurations are in any other database, such as PostgreSQL
 	Authentication  Condition = "authentication"   // at least one API asks for a login
+	NoLogin         Condition = "no-login"         // no API is known to ask for one
 	OpenToClients   Condition = "open-to-clients"  // the v3 API for clients asks for none
 )
 
-var conditions = []Condition{Single, Cluster, EmbeddedStorage, MySQL, OtherDatabase, Authentication, OpenToClients}
+var conditions = []Condition{Single, Cluster, EmbeddedStorage, MySQL, OtherDatabase, Authentication, NoLogin, OpenToClients}
 
 // Deployment says for each condition whether a server meets it. It lacks the conditions that the server does not show.
 type Deployment map[Condition]bool
@@ -35,6 +36,7 @@ func DeploymentOf(ctx context.Context, target *fixtures.Target) Deployment {
 // DeploymentWith is DeploymentOf for a caller that has asked the nodes.
 func DeploymentWith(target *fixtures.Target, shown harm.Deployment) Deployment {
 	d := Deployment{Authentication: target.Credentials != nil || target.Settings.NeedsLogin}
+	d[NoLogin] = !d[Authentication]
 	d[OpenToClients] = !target.Settings.ProtectsClients
 	if shown.Cluster != harm.Unknown {
 		d[Cluster] = shown.Cluster == harm.Yes
