@@ -93,6 +93,8 @@ func temporary(x *example)      { x.anomaly.Lasting = false }
 func byClient(x *example)       { x.read.Client = "client" }
 func readFails(x *example)      { x.read.Outcome = history.Failed }
 func readWorks(x *example)      { x.read.Outcome = history.OK }
+func writeFails(x *example)     { x.write.Outcome = history.Failed }
+func writeWorks(x *example)     { x.write.Outcome = history.OK }
 func asWrite(x *example)        { x.read.Event.Kind = reports.KindRequest }
 func showsOldValue(x *example)  { x.read.Items = map[string]string{"key": "old"} }
 func showsOtherItem(x *example) { x.read.Items = map[string]string{"other": "a"} }
@@ -186,6 +188,12 @@ var conditions = map[string]struct {
 		holds: isHiddenAfterStart, given: []edit{of(history.Configurations), faultOn(0, 1, 2), slowInjection},
 		still: []edit{writeAt(11), readAt(10), faultOn(1, 2), secondLacksIt, notStoredAt(1, "key"), notStoredAt(2, "other")},
 		not:   []edit{writeAt(12), readAt(9), faultOn(2), faultOn(0, 1), fault(cluster.Pause), showsOldValue, nobodyShowsIt, notStoredAt(2, "key")},
+	},
+	"completed-at-start": {
+		holds: hasCause("configurations", "completed-at-start"),
+		given: []edit{of(history.Configurations), symptom(history.Stale), faultOn(0), slowInjection, writeFails},
+		still: []edit{lasting, secondLacksIt, notStoredAt(2, "other")},
+		not:   []edit{writeWorks, writeTo(1), fault(cluster.Pause), symptom(history.Missing), showsOldValue, nobodyShowsIt, notStoredAt(2, "key")},
 	},
 	"hidden-after-erase": {
 		holds: hasCause("persistent-instances", "hidden-after-erase"), given: []edit{of(history.PersistentInstances), fault(cluster.Erase), showsOtherItem},

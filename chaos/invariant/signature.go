@@ -160,6 +160,7 @@ func (e examination) givenOfRun(w wrongNode) []string {
 		"at-other-node":             w.write == nil || w.node != w.writer,
 		"on-1.x":                    e.is1x(),
 		"since-2.0":                 !e.is1x(),
+		"on-line-2.0-or-2.2":        e.line == "2.0" || e.line == "2.2",
 		"on-line-2.5":               e.line == "2.5",
 		"updates-from-snapshot":     e.HasLoaded(w.node, groupOfUpdates),
 		reports.GivenFailedSnapshot: hasFailedSnapshot && !w.signature.Data.Has(ephemeralData),

@@ -129,6 +129,7 @@ func (e examination) givenOfAnomaly(a history.Anomaly) []string {
 		"near-change":         hasWrite(func(w history.Entry) bool { return w.Start <= read.End && read.Start <= w.End+loadTime }),
 		"at-copy-expiry":      read.Write != nil && isAtCopyExpiry(read.Start-read.Write.Start, a.Length()),
 		"still-stored":        read.Kind == history.Configurations && !slices.Contains(e.NotStored, history.NotStored{Node: read.Node, Key: a.Key}),
+		"write-failed":        read.Write != nil && read.Write.Outcome != history.OK,
 		"without-checks":      read.Write != nil && read.Write.Value == history.Unchecked,
 		"over-v3":             bytes.Contains(answer, []byte("/v3/client/cs/config")),
 		"instance-listed":     bytes.Contains(answer, []byte("/instance/list")) && bytes.Contains(answer, []byte(a.Key)),

@@ -44,6 +44,8 @@ type set struct {
 	expected items
 	// changed has the time of the last write of each key, if that write has succeeded.
 	changed map[string]time.Time
+	// lastRead has the items that each node has shown in the last read of the whole set.
+	lastRead []items
 }
 
 // setItem is an item of a set.
@@ -281,5 +283,7 @@ func (w *Workload) readSet(ctx context.Context, s *set) bool {
 			isSettled = false
 		}
 	}
+
+	s.lastRead = found
 	return isSettled
 }

@@ -37,17 +37,25 @@ func (w *Workload) FindLostConfigs(ctx context.Context) {
 	nodes.Wait()
 }
 
-// expectedConfigs returns the configurations of the set-up, and the added configurations that no client has deleted.
+// expectedConfigs returns the configurations of the set-up, and the added configurations that must exist.
 func (w *Workload) expectedConfigs() []config {
 	all := slices.Clone(w.configsOfSetUp)
 	for _, s := range w.sets {
-		for id, content := range s.expected {
-			if s.Kind == history.Configurations && content != history.Absent {
+		for id := range s.expected {
+			if s.Kind == history.Configurations && s.mustHave(id) {
 				all = append(all, config{group: setGroup, id: id})
 			}
 		}
 	}
 	return all
+}
+
+// mustHave reports whether all nodes must have an item. After a failed write, that is so if any node shows the item.
+func (s *set) mustHave(key string) bool {
+	if _, isCertain := s.changed[key]; isCertain {
+		return s.expected[key] != history.Absent
+	}
+	return slices.ContainsFunc(s.lastRead, func(shown items) bool { return shown[key] != history.Absent })
 }
 
 // isKeptBy reports whether a node serves the configuration, or has it in its database.

@@ -489,28 +489,6 @@ requirements:
                   lasts: to-the-end
         workaround: Publish the configuration again.
         sources: [measured on 3.2.2, "the source of 2.2.3 to 3.3.0-SNAPSHOT, batchInsertOrUpdate"]
-      - id: tag-not-copied
-        versions: [2.0..2.2]
-        only: [cluster, mysql]
-        simulatedIn: []
-        effect: >-
-          With an external database, only the node that gets a release for a tag serves it. The other nodes load it at their next start,
-          or after up to 6 hours.
-        scenario: steady
-        chaos:
-          - checks: [chaos.read-back]
-            symptoms:
-              # The last write of an item can go to a node without the release. The node that has the release then has extra data.
-              - code: tag-not-copied
-                where:
-                  data: [gray-releases]
-                  given: [at-other-node, never-right]
-                  read: [get-tagged]
-                  wrong: [missing, extra, values]
-                  nodes: some
-                  lasts: to-the-end
-        workaround: Send each release for a tag to every node.
-        sources: [measured on 2.2.3, "the source of 2.0.4 to 2.2.4, where ConfigChangeClusterSyncRequestHandler ignores the tag"]
       - id: tag-returns-after-deletion
         versions: [1.4..]
         only: [cluster]
@@ -537,6 +515,28 @@ requirements:
                   lasts: to-the-end
         workaround: Delete the releases for a tag before their configuration.
         sources: [measured on 2.5.1, "the source of 2.5.1, ConfigCacheService.remove and DumpChangeGrayConfigWorker", the source of 3.3.2]
+      - id: tag-not-copied
+        versions: [2.0..2.2]
+        only: [cluster, mysql]
+        simulatedIn: []
+        effect: >-
+          With an external database, only the node that gets a release for a tag serves it. The other nodes load it at their next start,
+          or after up to 6 hours.
+        scenario: steady
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              # The last write of an item can go to a node without the release. The node that has the release then has extra data.
+              - code: tag-not-copied
+                where:
+                  data: [gray-releases]
+                  given: [on-line-2.0-or-2.2, at-other-node, never-right]
+                  read: [get-tagged]
+                  wrong: [missing, extra, values]
+                  nodes: some
+                  lasts: to-the-end
+        workaround: Send each release for a tag to every node.
+        sources: [measured on 2.2.3, "the source of 2.0.4 to 2.2.4, where ConfigChangeClusterSyncRequestHandler ignores the tag"]
       - id: service-lost-in-replay
         versions: [2.0..]
         only: [cluster]
@@ -987,6 +987,31 @@ requirements:
                   nodes: some
                   lasts: to-the-end
         sources: ["the source of 1.4.8 and 2.0.4, AsyncNotifyService"]
+      - id: interrupted-publication-completed-at-start
+        versions: [3.0..3.2]
+        only: [cluster, embedded-storage]
+        simulatedIn: []
+        effect: >-
+          With embedded storage, a node that ends during the first publication of a configuration in the default namespace can complete
+          that publication at its next start. The other nodes then store the configuration, but do not serve it for up to 6 hours.
+        scenario: kill
+        chaos:
+          - checks: [chaos.configurations]
+            symptoms:
+              - code: completed-at-start
+                where:
+                  data: [configurations]
+                  fault: [end-of-writer]
+                  given: [write-failed, at-other-node, never-right, some-node-right, still-stored]
+                  wrong: [missing]
+                  nodes: some
+                  lasts: to-the-end
+        workaround: Repeat each publication that has failed.
+        sources:
+          - measured on 3.0.3
+          - >-
+            the source of 3.0.0 to 3.2.4, where a publication first writes a copy for the empty namespace. ConfigMigrateService makes the
+            missing row from that copy at the start, and Derby dates it in 2010, so that DumpChangeConfigWorker never finds it
       - id: configurations-hidden-after-start
         versions: [2.3.0..2.5]
         only: [cluster, embedded-storage]
