@@ -80,7 +80,7 @@ var vocabulary = []struct{ key, words, meaning string }{
 	{"written", "just-before, never", "within 15 s before the fault; the run has not written the data"},
 	{"written", "around-downtime, while-starting", "from 1 s before the fault, or from the start of the node, until 10 s after that node answers"},
 	{"written", "in-snapshot", "the node has missed the write, and gets it in a snapshot"},
-	{"given", "on-1.x, since-2.0, on-line-2.0-or-2.2, on-line-2.5", "the release line of the cluster"},
+	{"given", "on-1.x, since-2.0, on-line-2.0-or-2.2, since-2.3", "the release line of the cluster"},
 	{"given", "at-writer, at-other-node, not-written-here", "the wrong node has got the last write; it has not; it has got no write of the item"},
 	{"given", "was-right, never-right", "whether that node has given the right answer before"},
 	{"given", "never-repaired", "that node is wrong until the end. With lasts alone, a rule also covers a shorter violation"},

@@ -1013,9 +1013,8 @@ requirements:
             the source of 3.0.0 to 3.2.4, where a publication first writes a copy for the empty namespace. ConfigMigrateService makes the
             missing row from that copy at the start, and Derby dates it in 2010, so that DumpChangeConfigWorker never finds it
       - id: configurations-hidden-after-start
-        versions: [2.3.0..2.5]
+        versions: [2.3.0..]
         only: [cluster, embedded-storage]
-        fixUnknown: true
         simulatedIn: []
         effect: A node that starts with many changes in the Raft log may not serve some configurations that its database has.
         scenario: kill-all
@@ -1036,7 +1035,7 @@ requirements:
                   data: [configurations]
                   fault: [restart]
                   written: [before, during]
-                  given: [on-line-2.5, serves-earlier-writes, still-stored]
+                  given: [since-2.3, serves-earlier-writes, still-stored]
                   wrong: [missing]
                   lasts: to-the-end
           - checks: [chaos.read-back]
@@ -1054,13 +1053,13 @@ requirements:
                 where:
                   data: [configurations, gray-releases]
                   fault: [restart]
-                  given: [on-line-2.5, created-before-start, serves-earlier-writes, still-stored]
+                  given: [since-2.3, created-before-start, serves-earlier-writes, still-stored]
                   read: [get-config, get-tagged, poll]
                   wrong: [missing]
                   lasts: to-the-end
         sources:
-          - measured on 2.3.2, 2.5.1 and 2.5.5
-          - the source of 2.3.0 to 2.5.5, where DumpService clears the files of the cache, and ConfigCacheService writes only a changed content
+          - measured on 2.3.2, 2.5.1, 2.5.5 and 3.0.3
+          - the source of 2.3.0 to 3.3.2, where DumpService clears the files of the cache, and ConfigCacheService writes only a changed content
           - the source of 2.5.1, where EmbeddedDumpService does that once there is a leader, and so while each starting node replays its log
       - id: not-found-during-change
         versions: [3.0.0..]
