@@ -106,7 +106,7 @@ func newControl(o Options, log *reports.Log) control {
 		first.Control = "expectations"
 		first.Old.Of = 1
 	default:
-		first.Control = "catalogue"
+		first.Control = reports.ControlCatalogue
 		first.Old.Of = 1
 	}
 

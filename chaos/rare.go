@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/decision"
 	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -45,6 +46,10 @@ func (c control) isLikeKnownDefect(failure reports.CheckResult, s reports.Sympto
 			for _, rule := range d.Chaos {
 				known := rule.Where
 				widened := reports.Signature{Data: known.Data, Fault: known.Fault, Wrong: known.Wrong, Nodes: known.Nodes, Lasts: known.Lasts}
+				if known.Given.Has(invariant.StillStored) { // a defect of a cache loses nothing from a database, not even by chance
+					widened.Given = invariant.StillStored
+				}
+
 				if known.Data != "" && known.Fault != "" && failure.Requirement == "chaos."+rule.Invariant && s.IsWithin(widened) {
 					return true
 				}

@@ -151,7 +151,7 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 	}
 
 	r.workload.ReadSets(ctx, invariant.LimitsOf(r.line()).Replication)
-	if restartsNodes(r.scenario) || scenario.Has(r.scenario.Steps, cluster.RaftSnapshot) {
+	if mayLoadCaches(r.scenario) {
 		r.workload.FindLostConfigs(ctx)
 	}
 	return nil

@@ -116,7 +116,11 @@ func (x *examination) listKnownDefects(deployment harm.Deployment) {
 	}
 
 	conditions := requirements.DeploymentWith(x.target, deployment)
-	delete(conditions, requirements.Authentication) // a client without an account cannot tell that no API has a login
+
+	// Whether the client has an account does not tell whether the server asks for a login.
+	delete(conditions, requirements.Authentication)
+	delete(conditions, requirements.NoLogin)
+
 	defects, err := requirements.DefectsOf(x.target, conditions)
 	if err != nil {
 		x.skipped("known defects: " + err.Error())

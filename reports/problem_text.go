@@ -78,6 +78,15 @@ func listOr(names []string, things string) string {
 	return plaintext.JoinWithAnd(names)
 }
 
+// example returns the line below the title. If the title only counts the missing endpoints, that line names the most needed ones.
+func (p Problem) example() string {
+	first := p.Checks[0]
+	if routes := p.routes(); first.deviates() && first.Deviation.Kind == MissingRoute && len(routes) > mostNamed {
+		return plaintext.JoinWithAnd(firstOf(routes, "endpoints"))
+	}
+	return first.proof()
+}
+
 func (p Problem) routes() []string { return byFrequency(p.count(Deviation.routes)) }
 
 func (d Deviation) routes() []string { return append([]string{d.Route}, d.FurtherRoutes...) }

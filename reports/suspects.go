@@ -156,9 +156,17 @@ func (s Suspect) String() string {
 	return fmt.Sprintf("%s: %s; %s", cmp.Or(s.Case, s.Check), s.Detail, s.Evidence())
 }
 
+// ControlCatalogue is the control of an official release: its known defects.
+const ControlCatalogue = "catalogue"
+
 // Evidence says how the suspect was decided: "failed: 12 of 12 times; old build 0 of 12".
 func (s Suspect) Evidence() string {
+	const noDefect = "no known defect explains it"
+	isAgainstCatalogue := s.Control == ControlCatalogue && s.Old.Shown == 0 // no other server has run, so there is nothing to count
+
 	switch {
+	case s.Sightings > 0 && s.Decision == DecisionSevere && isAgainstCatalogue:
+		return "failed: severe, so once is enough; " + noDefect
 	case s.Sightings > 0 && s.Decision == DecisionSevere:
 		return "failed: severe, so once is enough; " + cmp.Or(s.Control, "old build") + " never"
 	case s.Sightings > 0:
@@ -169,8 +177,12 @@ func (s Suspect) Evidence() string {
 	if s.Replays > 0 {
 		when = " after the same earlier requests"
 	}
-	return fmt.Sprintf("%s: %d of %d times%s; %s %d of %d",
-		decisionTexts[s.Decision], s.New.Shown, s.New.Of, when, cmp.Or(s.Control, "old build"), s.Old.Shown, s.Old.Of)
+
+	onControl := fmt.Sprintf("%s %d of %d", cmp.Or(s.Control, "old build"), s.Old.Shown, s.Old.Of)
+	if isAgainstCatalogue {
+		onControl = noDefect
+	}
+	return fmt.Sprintf("%s: %d of %d times%s; %s", decisionTexts[s.Decision], s.New.Shown, s.New.Of, when, onControl)
 }
 
 // statements list the suspects that were not confirmed, and say why a repetition could not be made.

@@ -46,7 +46,7 @@ type History struct {
 	// Snapshots are the requests for Raft snapshots, and Loads what the nodes have shown of loading snapshots.
 	Snapshots []Snapshot
 	Loads     []Loads
-	// NotStored is empty for a scenario without a restart or a Raft snapshot.
+	// NotStored is empty for a scenario without a restart, an upgrade or a Raft snapshot.
 	NotStored []NotStored
 	// Usage has measurements of all nodes: before the faults, in each, and at the end.
 	Usage [][]cluster.Usage

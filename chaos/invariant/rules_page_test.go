@@ -97,7 +97,7 @@ var vocabulary = []struct{ key, words, meaning string }{
 	{"given", "near-change, over-v3", "the read came within a minute of a change; it was a read of a configuration over v3"},
 	{"given", "without-checks, instance-listed", "the instance has no health checks; the list has the instance, but not its update"},
 	{"given", "updates-from-snapshot", "the node was seen to load a Raft snapshot with the updates of instances, also one that the run has not asked for"},
-	{"given", "still-stored", "the database of the node has the configuration, or for the read-back all those of the other clients. A scenario with a restart or a snapshot asks that at its end"},
+	{"given", "still-stored", "the database of the node has the configuration, or for the read-back all those of the other clients. A scenario with a restart, an upgrade or a snapshot asks that at its end"},
 	{"given", "taken-for-ephemeral", `the server has refused a write because the service "is ephemeral"`},
 	{"given", "serves-earlier-writes", "since its start, the node serves other configurations that were written before that start"},
 	{"given", "service-forgotten", "since its start without data, the node has shown nothing of the service, which all others have"},

@@ -102,6 +102,9 @@ func (e examination) nodesSharing(a history.Anomaly) int {
 	return len(nodes)
 }
 
+// StillStored is the word of a signature for a configuration that the database of the wrong node has.
+const StillStored = "still-stored"
+
 func (e examination) givenOfAnomaly(a history.Anomaly) []string {
 	// A node also loads the recent changes of configurations every 30 s.
 	const loadTime = time.Minute
@@ -128,7 +131,7 @@ func (e examination) givenOfAnomaly(a history.Anomaly) []string {
 		"not-written-here":    !hasWrite(func(w history.Entry) bool { return w.Node == read.Node }),
 		"near-change":         hasWrite(func(w history.Entry) bool { return w.Start <= read.End && read.Start <= w.End+loadTime }),
 		"at-copy-expiry":      read.Write != nil && isAtCopyExpiry(read.Start-read.Write.Start, a.Length()),
-		"still-stored":        read.Kind == history.Configurations && !slices.Contains(e.NotStored, history.NotStored{Node: read.Node, Key: a.Key}),
+		StillStored:           read.Kind == history.Configurations && !slices.Contains(e.NotStored, history.NotStored{Node: read.Node, Key: a.Key}),
 		"write-failed":        read.Write != nil && read.Write.Outcome != history.OK,
 		"without-checks":      read.Write != nil && read.Write.Value == history.Unchecked,
 		"over-v3":             bytes.Contains(answer, []byte("/v3/client/cs/config")),

@@ -76,7 +76,7 @@ func (e examination) wrongNodeOf(f readback.Finding, node, wrongNodes int, ways 
 		hasLostAny := slices.ContainsFunc(e.NotStored, func(lost history.NotStored) bool { return lost.Node == node })
 
 		return wordsThatHold(map[string]bool{
-			"still-stored":            areaOf(f) == operations.ConfigArea && !hasLostAny,
+			StillStored:               areaOf(f) == operations.ConfigArea && !hasLostAny,
 			"created-around-downtime": f.Write != "" && isAroundDowntime(fault, f.CreatedAt-e.Offset),
 			"created-before-start":    f.Write != "" && f.CreatedAt-e.Offset <= fault.End,
 			"serves-earlier-writes":   areaOf(f) == operations.ConfigArea && restarts(fault, node) && e.servesEarlierWrites(fault, node, isConfiguration),

@@ -42,7 +42,7 @@ type set struct {
 	mu sync.Mutex
 	// expected has the value that each key should have. A write that has failed may still take effect.
 	expected items
-	// changed has the time of the last write of each key, if that write has succeeded.
+	// changed has the time of the last write of each key, if that write has succeeded. A refused write changes nothing.
 	changed map[string]time.Time
 	// lastRead has the items that each node has shown in the last read of the whole set.
 	lastRead []items
@@ -79,7 +79,7 @@ func (w *Workload) prepareSets(ctx context.Context) error {
 func (w *Workload) prepareSet(ctx context.Context, s *set) error {
 	first := s.newItem("first")
 	s.expected = items{first.key: first.value}
-	s.changed = map[string]time.Time{}
+	s.changed = map[string]time.Time{first.key: {}}
 
 	stored := item{
 		Subject: s.Subject, key: first.key, value: first.value, write: []variants{first.add}, remove: []variants{first.removalAtEnd()},
@@ -214,7 +214,9 @@ func (w *Workload) writeItem(s *set, client, key, value string, a answer) histor
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	delete(s.changed, key)
+	if a.outcome != history.Refused {
+		delete(s.changed, key)
+	}
 	if a.outcome == history.OK {
 		s.changed[key] = a.received
 		s.expected[key] = value

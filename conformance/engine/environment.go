@@ -77,7 +77,7 @@ func missing[E any](env Environment[E], features []string) []reports.MissingFeat
 				reason += " (" + answer + ")"
 			}
 			all = append(all, reports.MissingFeature{Feature: feature, Outcome: reports.OutcomeUndeclared, Code: "silent",
-				Reason: reason + "; if this is intended, declare it as unsupported in the expectations"})
+				Reason: reason + "; if this is intended, declare it as unsupported in the file of --expectations"})
 		}
 	}
 	return all

@@ -153,7 +153,7 @@ func TestHowTimelinesEnd(t *testing.T) {
 		))
 		for id, want := range map[string]reports.Result{
 			"a.answered":   {Verdict: reports.Pass},
-			"a.silent":     {Verdict: reports.Undeclared, Code: "silent", Reason: "v2 is not available (GET /v2 answered 404); if this is intended, declare it as unsupported in the expectations"},
+			"a.silent":     {Verdict: reports.Undeclared, Code: "silent", Reason: "v2 is not available (GET /v2 answered 404); if this is intended, declare it as unsupported in the file of --expectations"},
 			"a.lacking":    {Verdict: reports.Unsupported, Code: "declared", Reason: "the target declares that it lacks v3"},
 			"a.homeless":   {Verdict: reports.HarnessError, Code: "story", Reason: "no target for scenario a.homeless: no port is free"},
 			"a.refused":    {Verdict: reports.Untestable, Code: "prerequisite", Reason: "no target for scenario a.refused: the target starts no second server"},

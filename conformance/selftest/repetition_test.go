@@ -123,9 +123,9 @@ func TestTheCatalogueIsTheControlOfAnExaminedRelease(t *testing.T) {
 		decided string
 		exit    int
 	}{
-		"chance":          {"2.5.1", pushed, "late pushes", "correct", false, "flaky: 0 of 24 times; catalogue 0 of 1", reports.ExitExpected},
-		"a defect":        {"2.5.1", pushed, "late pushes", "late pushes", false, "failed: 8 of 8 times; catalogue 0 of 1", reports.ExitFailed},
-		"a loss":          {"2.5.1", visible, "lost data", "correct", false, "failed: severe, so once is enough; catalogue never", reports.ExitFailed},
+		"chance":          {"2.5.1", pushed, "late pushes", "correct", false, "flaky: 0 of 24 times; no known defect explains it", reports.ExitExpected},
+		"a defect":        {"2.5.1", pushed, "late pushes", "late pushes", false, "failed: 8 of 8 times; no known defect explains it", reports.ExitFailed},
+		"a loss":          {"2.5.1", visible, "lost data", "correct", false, "failed: severe, so once is enough; no known defect explains it", reports.ExitFailed},
 		"with --defects":  {"2.5.1", pushed, "late pushes", "correct", true, "", reports.ExitFailed},
 		"a later release": {"2.5.99", pushed, "late pushes", "correct", false, "", reports.ExitFailed},
 	} {

@@ -79,7 +79,7 @@ func (l *List) nameOfControl(s *suspect) string {
 	case l.hasBaseline && l.rateInFile(s).Of == 0:
 		return "baseline"
 	case l.IsAgainstCatalogue:
-		return "catalogue"
+		return reports.ControlCatalogue
 	}
 	return "expectations"
 }

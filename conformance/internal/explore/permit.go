@@ -69,6 +69,6 @@ func (e *explorer) obstacleOf(feature string) obstacle {
 	case target.IsRelease && target.Settings.NeedsLogin && api.IsAdmin(feature):
 		return obstacle{reports.Inapplicable, "setting", "the server protects its API for administrators: name one with --user"}
 	}
-	reason := feature + " is not available; if this is intended, declare it as unsupported in the expectations"
+	reason := feature + " is not available; if this is intended, declare it as unsupported in the file of --expectations"
 	return obstacle{reports.Undeclared, "silent", reason}
 }

@@ -26,7 +26,7 @@ requirements:
 
   - id: client.listeners.unsubscribes
     description: A client should stop listening at the server when the last listener of a service or configuration is removed.
-    violation: The server keeps working for listeners that were removed
+    violation: The client does not tell the server that its last listener was removed
     expected: over gRPC a request that ends it, over HTTP the last poll, {window} after the removal
     window: (0s, 15s]
     sources:

@@ -1,0 +1,18 @@
+package reports
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+)
+
+func TestTheExampleNamesEndpointsThatTheTitleOnlyCounts(t *testing.T) {
+	var p Problem
+	for _, route := range []string{"GET /a", "GET /b", "GET /c", "GET /d", "GET /d"} {
+		p.Checks = append(p.Checks, CheckResult{Verdict: Fail, Deviation: &Deviation{Kind: MissingRoute, Route: route}})
+	}
+
+	g := NewWithT(t)
+	g.Expect(p.title()).To(Equal("The server lacks 4 endpoints"))
+	g.Expect(p.example()).To(Equal("GET /d, GET /a and 2 other endpoints"))
+}
