@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -41,7 +42,10 @@ type virtualRun struct {
 	server   *refserver.Server
 	undo     *undo.Log
 	workload *workload.Workload
-	events   []reports.Event
+
+	// mu guards events while the workload runs.
+	mu     sync.Mutex
+	events []reports.Event
 }
 
 // withServer calls test with a running server. The test starts and closes the workload.
@@ -60,7 +64,11 @@ func withServer(t *testing.T, test func(*virtualRun)) {
 }
 
 func (r *virtualRun) start() (err error) {
-	recorder := engine.NewRecorder("test", time.Now(), func(e reports.Event) { r.events = append(r.events, e) })
+	recorder := engine.NewRecorder("test", time.Now(), func(e reports.Event) {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.events = append(r.events, e)
+	})
 	r.workload, err = workload.Start(r.t.Context(), r.options, recorder)
 	return err
 }

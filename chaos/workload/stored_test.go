@@ -3,7 +3,6 @@ package workload_test
 import (
 	"slices"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	. "github.com/onsi/gomega"
@@ -38,7 +37,9 @@ func TestTheDatabaseIsAskedForAFailedWriteThatANodeHasShown(t *testing.T) {
 }
 
 func (r *virtualRun) failedAdditionsOfConfigurations() []history.Entry {
-	synctest.Wait()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+
 	h, err := history.Decode(r.events)
 	r.Expect(err).To(Succeed())
 
