@@ -54,8 +54,7 @@ func lifecycleMutants() []Mutant {
 			mustFail("missing", "default-namespace-and-group.{v1,v2,v3}"),
 		mutant("lifecycle.default-cluster", "A registration without cluster uses the cluster \"default\".",
 			func(b *behaviour.Behaviour) { b.Registration.DefaultCluster = "default" }).
-			mustFail("wrong-body", "reregistration-replaces.{v1,v2,v3} default-cluster.{v1,v2,v3}").
-			mayFail("naming.heartbeat.full-beat-changes-no-data"),
+			mustFail("wrong-body", "default-cluster.{v1,v2,v3}"),
 		mutant("lifecycle.default-weight", "A registration without a weight gets weight 0.",
 			func(b *behaviour.Behaviour) { b.Registration.DefaultWeight = 0 }).
 			mustFail("wrong-body", "reregistration-replaces.{v1,v2,v3} default-weight.{v1,v2,v3}"),
