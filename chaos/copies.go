@@ -38,10 +38,18 @@ func isSevere(s reports.Sighting) bool {
 	return !decision.IsRepeatable(s.Check, []reports.Symptom{s.Symptom})
 }
 
-// bestSighting prefers a sighting that needs no fault, and then the sighting with the most items.
+// bestSighting prefers a sighting that needs no fault, then the simplest item, and then the sighting with the most items.
 func bestSighting(sightings []reports.Sighting) reports.Sighting {
 	return slices.MinFunc(sightings, func(a, b reports.Sighting) int {
-		return cmp.Or(lists.FalseFirst(!a.NeedsNoFault(), !b.NeedsNoFault()), cmp.Compare(len(b.Violation.Items), len(a.Violation.Items)))
+		itemA := a.Violation.Recipe
+		itemB := b.Violation.Recipe
+
+		return cmp.Or(
+			lists.FalseFirst(!a.NeedsNoFault(), !b.NeedsNoFault()),
+			lists.FalseFirst(readback.DependsOnMoment(itemA), readback.DependsOnMoment(itemB)),
+			lists.FalseFirst(itemA.Then != "", itemB.Then != ""),
+			cmp.Compare(len(b.Violation.Items), len(a.Violation.Items)),
+		)
 	})
 }
 

@@ -1,6 +1,7 @@
 package chaos
 
 import (
+	"slices"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -95,5 +96,24 @@ func TestACopyThatIsLostConfirmsADelay(t *testing.T) {
 		c.countCopies(one, onNew, nil, 1)
 
 		NewWithT(t).Expect(c.confirmed[one.original.Check]).To(Equal(row.fails), name)
+	}
+}
+
+func TestTheSimplestItemIsCopied(t *testing.T) {
+	of := func(item reports.Recipe, items ...int) reports.Sighting {
+		return reports.Sighting{Violation: reports.Violation{Recipe: item, Items: items}}
+	}
+	bestFirst := []reports.Sighting{
+		of(reports.Recipe{Write: "update", When: "before"}, 1, 2),
+		of(reports.Recipe{Write: "create", When: "before"}, 3),
+		of(reports.Recipe{Write: "create", Then: "update", When: "before"}, 4, 5, 6),
+		of(reports.Recipe{Write: "create", When: "during"}, 7, 8, 9, 10),
+		of(reports.Recipe{Write: "create", Then: "delete", When: "after"}, 11, 12, 13, 14, 15),
+	}
+
+	for i, best := range bestFirst {
+		worstFirst := slices.Clone(bestFirst[i:])
+		slices.Reverse(worstFirst)
+		NewWithT(t).Expect(bestSighting(worstFirst)).To(Equal(best))
 	}
 }

@@ -24,7 +24,7 @@ func restartsNodes(s scenario.Scenario) bool {
 // mayLoadCaches reports whether a node may load its configurations from its database again. The rules for defects of that cache
 // need to know what the databases have.
 func mayLoadCaches(s scenario.Scenario) bool {
-	return restartsNodes(s) || replacesNodes(s) || scenario.Has(s.Steps, cluster.RaftSnapshot)
+	return slices.ContainsFunc(scenario.Kinds(s.Steps), cluster.Kind.EndsNodes) || scenario.Has(s.Steps, cluster.RaftSnapshot)
 }
 
 // partsOfBaseline returns the parts of the workload that the server of the baseline could do in a scenario.

@@ -76,7 +76,7 @@ func assemble(log *reports.Log, watcher Watcher) *reports.Run {
 		run.Statements = append(run.Statements, baseStatements(run, log)...)
 		run.Statements = append(run.Statements, copiesStatements(run)...)
 		run.Statements = append(run.Statements, snapshots.statements()...)
-		run.Statements = append(run.Statements, knownFailuresMet(run)...)
+		run.Statements = append(run.Statements, knownFailuresMet(run, log.Expectations)...)
 		run.Statements = append(run.Statements, overloadStatements(run, repeated)...)
 	}
 	return run
@@ -103,19 +103,16 @@ func FailedStarts(reasons []string) reports.Statement {
 }
 
 // knownFailuresMet names the failures that need not show in every run, and have shown in this run.
-func knownFailuresMet(run *reports.Run) []reports.Statement {
+func knownFailuresMet(run *reports.Run, expectations []reports.Expectation) []reports.Statement {
 	var reasons []string
 	checks := map[string][]string{}
 	for _, c := range run.Checks {
-		if c.Verdict != reports.Fail || !c.Expectation.KnownDefect {
-			continue
+		for _, reason := range decision.ReasonsOfKnownDefects(c, expectations) {
+			if checks[reason] == nil {
+				reasons = append(reasons, reason)
+			}
+			checks[reason] = append(checks[reason], c.ID)
 		}
-
-		reason := c.Expectation.Reason
-		if checks[reason] == nil {
-			reasons = append(reasons, reason)
-		}
-		checks[reason] = append(checks[reason], c.ID)
 	}
 	if len(reasons) == 0 {
 		return nil

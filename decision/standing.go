@@ -68,8 +68,7 @@ func standingOf(c reports.CheckResult, expectations []reports.Expectation) repor
 
 		own = append(own, e)
 		if len(Unexcused(c, own)) == 0 {
-			isDefect := e.MayPass && e.Finding == "" && e.Excuse != reports.ExcuseNewlyDecided
-			return reports.Standing{Status: reports.Expected, Excuse: excuseOf(e), Reason: e.Reason, Link: e.Link, KnownDefect: isDefect}
+			return reports.Standing{Status: reports.Expected, Excuse: excuseOf(e), Reason: e.Reason, Link: e.Link, KnownDefect: isKnownDefect(e)}
 		}
 	}
 
@@ -85,6 +84,26 @@ func standingOf(c reports.CheckResult, expectations []reports.Expectation) repor
 		return reports.Standing{Status: reports.Unexpected}
 	}
 	return reports.Standing{Status: reports.Expected}
+}
+
+func isKnownDefect(e reports.Expectation) bool {
+	return e.MayPass && e.Finding == "" && e.Excuse != reports.ExcuseNewlyDecided
+}
+
+// ReasonsOfKnownDefects returns the reasons of all known defects that a check has shown, if they excuse it. Its standing has only one.
+func ReasonsOfKnownDefects(c reports.CheckResult, expectations []reports.Expectation) []string {
+	if c.Verdict != reports.Fail || !c.Expectation.KnownDefect {
+		return nil
+	}
+
+	reasons := []string{c.Expectation.Reason}
+	for _, s := range c.Observed() {
+		at := slices.IndexFunc(expectations, func(e reports.Expectation) bool { return allows(e, c, s) })
+		if !s.IsUnproven && at >= 0 && isKnownDefect(expectations[at]) {
+			reasons = append(reasons, expectations[at].Reason)
+		}
+	}
+	return lists.Unique(reasons)
 }
 
 func excuseOf(e reports.Expectation) reports.Excuse {

@@ -74,3 +74,21 @@ func TestKnownFailuresCoverAServerThatCannotReachUs(t *testing.T) {
 		}
 	}
 }
+
+func TestEachKnownDefectThatACheckHasShownIsNamed(t *testing.T) {
+	var defects []reports.Expectation
+	for _, code := range []string{"hidden", "not-shown", "trifle"} {
+		defects = append(defects, reports.Expectation{
+			Check: "a", Verdict: reports.Fail, MayPass: true, Reason: "defect " + code, Symptom: reports.KnownSymptom{Code: code},
+		})
+	}
+	reasons := func(symptoms ...reports.Symptom) []string {
+		checks := []reports.CheckResult{{ID: "a", Verdict: reports.Fail, Symptoms: symptoms}}
+		Apply(defects, checks)
+		return ReasonsOfKnownDefects(checks[0], defects)
+	}
+
+	g := NewWithT(t)
+	g.Expect(reasons(reports.Symptom{Code: "trifle"}, reports.Symptom{Code: "hidden"})).To(ConsistOf("defect trifle", "defect hidden"))
+	g.Expect(reasons(reports.Symptom{Code: "trifle"}, reports.Symptom{Code: "new"})).To(BeEmpty())
+}

@@ -46,7 +46,7 @@ func (c *console) example(p Problem) {
 	check := p.Checks[0]
 	if form := p.refusedForm(); form != nil {
 		c.line("%s%s", margin, form.Refused.Answer)
-	} else if proof := p.example(); proof != "" && proof != p.Title {
+	} else if proof := p.subtitle(); proof != "" && proof != p.Title {
 		c.out.WriteString(margin)
 		c.wrappedUpTo(mostLines, proof, len(margin))
 	}

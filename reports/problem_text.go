@@ -78,11 +78,14 @@ func listOr(names []string, things string) string {
 	return plaintext.JoinWithAnd(names)
 }
 
-// example returns the line below the title. If the title only counts the missing endpoints, that line names the most needed ones.
-func (p Problem) example() string {
+// subtitle returns the line below the title. If the title only counts the missing endpoints, that line names the most needed ones.
+func (p Problem) subtitle() string {
 	first := p.Checks[0]
 	if routes := p.routes(); first.deviates() && first.Deviation.Kind == MissingRoute && len(routes) > mostNamed {
 		return plaintext.JoinWithAnd(firstOf(routes, "endpoints"))
+	}
+	if len(p.Sightings) > 0 {
+		return fmt.Sprintf("in %s: %s", first.Area, first.proof())
 	}
 	return first.proof()
 }

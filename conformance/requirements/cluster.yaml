@@ -517,7 +517,7 @@ requirements:
         sources: [measured on 2.5.1, "the source of 2.5.1, ConfigCacheService.remove and DumpChangeGrayConfigWorker", the source of 3.3.2]
       - id: tag-not-copied
         versions: [2.0..2.2]
-        only: [cluster, mysql]
+        only: [cluster, external-storage]
         simulatedIn: []
         effect: >-
           With an external database, only the node that gets a release for a tag serves it. The other nodes load it at their next start,
@@ -959,7 +959,7 @@ requirements:
         sources: [measured on 2.0.4 and 3.3.2, "the source of 2.0.4 to 3.3.2, where EmbeddedDumpService does not retry after that error"]
       - id: notifications-end-with-node
         versions: [1.4..2.2]
-        only: [cluster, mysql]
+        only: [cluster, external-storage]
         fixUnknown: true
         simulatedIn: []
         effect: If a node ends before it has told its peers of a changed configuration, they serve the old state for up to 6 hours.
@@ -1049,6 +1049,7 @@ requirements:
                   wrong: [missing]
                   nodes: some
                   lasts: to-the-end
+              # In a rolling restart, several nodes can hide the same item. The rule covers only those that have restarted.
               - code: hidden-after-start
                 where:
                   data: [configurations, gray-releases]
@@ -1056,6 +1057,7 @@ requirements:
                   given: [since-2.3, created-before-start, serves-earlier-writes, still-stored]
                   read: [get-config, get-tagged, poll]
                   wrong: [missing]
+                  nodes: some
                   lasts: to-the-end
         sources:
           - measured on 2.3.2, 2.5.1, 2.5.5 and 3.0.3

@@ -661,8 +661,17 @@ requirements:
                 where:
                   data: [configurations]
                   lastWrite: [delete-config-by-id]
-                  read: [get-config, poll]
+                  read: [get-config]
                   wrong: [missing, extra]
+                  nodes: all
+                  lasts: to-the-end
+              # The answer to a poll is one text with the names of all changed configurations.
+              - code: served-after-deletion
+                where:
+                  data: [configurations]
+                  lastWrite: [delete-config-by-id]
+                  read: [poll]
+                  wrong: [data]
                   nodes: all
                   lasts: to-the-end
         workaround: Delete each configuration by its name.

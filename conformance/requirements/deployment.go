@@ -16,6 +16,7 @@ const (
 	Single          Condition = "single"           // the server runs standalone
 	Cluster         Condition = "cluster"          // the server is a node of a cluster
 	EmbeddedStorage Condition = "embedded-storage" // the configurations are in Derby
+	ExternalStorage Condition = "external-storage" // the configurations are in a database that all nodes share
 	MySQL           Condition = "mysql"            // the configurations are in MySQL or MariaDB
 	OtherDatabase   Condition = "other-database"   // the configurations are in any other database, such as PostgreSQL
 	Authentication  Condition = "authentication"   // at least one API asks for a login
@@ -23,7 +24,7 @@ const (
 	OpenToClients   Condition = "open-to-clients"  // the v3 API for clients asks for none
 )
 
-var conditions = []Condition{Single, Cluster, EmbeddedStorage, MySQL, OtherDatabase, Authentication, NoLogin, OpenToClients}
+var conditions = []Condition{Single, Cluster, EmbeddedStorage, ExternalStorage, MySQL, OtherDatabase, Authentication, NoLogin, OpenToClients}
 
 // Deployment says for each condition whether a server meets it. It lacks the conditions that the server does not show.
 type Deployment map[Condition]bool
@@ -44,6 +45,7 @@ func DeploymentWith(target *fixtures.Target, shown harm.Deployment) Deployment {
 	}
 	if shown.EmbeddedStorage != harm.Unknown {
 		d[EmbeddedStorage] = shown.EmbeddedStorage == harm.Yes
+		d[ExternalStorage] = shown.EmbeddedStorage == harm.No
 	}
 	if shown.MySQL != harm.Unknown {
 		d[MySQL] = shown.MySQL == harm.Yes

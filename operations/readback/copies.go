@@ -22,6 +22,12 @@ const MostCopies = 24
 // phaseNames are the values of reports.Recipe.When.
 var phaseNames = []string{Before: "before", During: "during", After: "after"}
 
+// DependsOnMoment reports whether an item is written during or after the faults. Its copies then meet the cluster in different
+// states, and some of their writes fail.
+func DependsOnMoment(r reports.Recipe) bool {
+	return r.When == phaseNames[During] || r.When == phaseNames[After]
+}
+
 // Validate returns an error if no release of Nacos could get the copies.
 func (c Copies) Validate() error {
 	write, _, _ := strings.Cut(c.Item.Write, " ")

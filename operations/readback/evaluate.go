@@ -101,18 +101,18 @@ func (e *evaluation) examineItem(it *itemRecording) {
 }
 
 func (e *evaluation) examineWrite(it *itemRecording, w *entry, until time.Duration) {
-	expected := map[string]entry{}
+	var periods []period
 	for _, key := range slices.Sorted(maps.Keys(it.reads)) {
-		p := e.periodAfter(it, key, w, until)
+		periods = append(periods, e.periodAfter(it, key, w, until))
+	}
 
-		answer, isKnown := e.expectedIn(p)
-		if !isKnown {
+	expected := e.expectedAnswers(w, periods)
+	for _, p := range periods {
+		if answer, isKnown := expected[p.key]; isKnown {
+			e.compareWith(p, answer)
+		} else {
 			e.compareNodes(p)
-			continue
 		}
-
-		expected[key] = answer
-		e.compareWith(p, answer)
 	}
 
 	if w.MustShow {
@@ -176,61 +176,6 @@ func (e *evaluation) isUndisturbed(r entry) bool {
 
 func (e *evaluation) isDue(p period, r entry) bool {
 	return r.event.Sent > p.dueFrom && e.isUndisturbed(r)
-}
-
-// expectedIn returns the read with which the node of an acknowledged write has shown that write.
-func (e *evaluation) expectedIn(p period) (_ entry, isKnown bool) {
-	if !p.write.IsAcknowledged || slices.Contains(p.item.FollowOthers, p.key) {
-		return entry{}, false
-	}
-
-	// A write outside its described state can meet data that is still changing, such as an instance before its first heartbeat.
-	before, hasBefore := p.write.Before[p.key]
-	mayBeEarly := hasBefore && p.write.MustShow
-
-	answers := p.answers[p.write.Node]
-	for i, r := range answers {
-		// Until a cache is loaded again, a new answer from it can be that to an earlier write.
-		isCacheLoaded := r.event.Sent >= p.write.event.Received+p.item.Delay
-
-		// Before the limit, an answer can still be the old answer, or can show only a part of the write.
-		isNew := mayBeEarly && isCacheLoaded && r.Digest != before && e.isUndisturbed(r) && staysFor(answers[i:], confirmTime)
-		if isNew || (e.isDue(p, r) && (isRepeated(answers, i) || e.isConfirmedByOtherNode(p, r))) {
-			return r, true
-		}
-	}
-
-	// A node that has been read only once has not contradicted itself.
-	if len(answers) == 1 && e.isDue(p, answers[0]) {
-		return answers[0], true
-	}
-	return entry{}, false
-}
-
-// isConfirmedByOtherNode reports whether a further node has given the same answer, at a time when it had to be right.
-func (e *evaluation) isConfirmedByOtherNode(p period, r entry) bool {
-	return slices.ContainsFunc(slices.Concat(p.answers...), func(other entry) bool {
-		return other.Node != r.Node && other.Digest == r.Digest && e.isDue(p, other)
-	})
-}
-
-// staysFor reports whether the first answer is repeated for some time.
-func staysFor(answers []entry, d time.Duration) bool {
-	for _, r := range answers {
-		if r.Digest != answers[0].Digest {
-			return false
-		}
-		if r.event.Sent-answers[0].event.Sent >= d {
-			return true
-		}
-	}
-	return false
-}
-
-// isRepeated reports whether the read before or after some read has the same answer.
-func isRepeated(answers []entry, i int) bool {
-	isSame := sameAs(answers[i])
-	return (i > 0 && isSame(answers[i-1])) || (i+1 < len(answers) && isSame(answers[i+1]))
 }
 
 // compareWith adds the findings of all nodes that give another answer than the expected answer.
@@ -393,11 +338,10 @@ func sameAs(r entry) func(entry) bool {
 // is no deletion, and the node refuses all those reads: these new answers would otherwise become the expected answers.
 func (e *evaluation) findNotShown(it *itemRecording, w *entry, expected map[string]entry) {
 	keys := slices.Sorted(maps.Keys(w.Before))
-	isUnchanged := true
+	isUnchanged := w.isUnchangedIn(expected)
 	isDestroyed := w.KeepsItem
 	for _, key := range keys {
 		answer, isKnown := expected[key]
-		isUnchanged = isUnchanged && isKnown && answer.Digest == w.Before[key]
 		isDestroyed = isDestroyed && isKnown && answer.Digest == refused
 	}
 	if len(keys) == 0 || (!isUnchanged && !isDestroyed) {

@@ -101,6 +101,15 @@ func TestFindings(t *testing.T) {
 		"a node has lost the write":         {written{answers: [3]string{right, "20=new 60=old 90=old 91=old", right}}, withRestart(1), "not-kept 1"},
 		"one odd answer after a recovery":   {written{answers: [3]string{right, "20=new 60=refused 90=refused 91=new", right}}, withRestart(1), ""},
 		"the writer has lost the write":     {written{answers: [3]string{"1=new 20=new 90=old 91=old", right, right}}, withRestart(0), "not-kept 0"},
+		"the writer has lost the write before it was read": {
+			written{answers: [3]string{"90=old 91=old", "90=new 91=new", "90=old 91=old"}}, withRestart(0, 2), "differs 0, differs 2",
+		},
+		"a restarted writer lacks the write, and another node lacks the item": {
+			written{answers: [3]string{"90=old 91=old", "90=refused 91=refused", "90=old 91=old"}}, withRestart(0, 1), "differs 1, not-shown 0",
+		},
+		"the writer lacks the write without a restart": {
+			written{answers: [3]string{"90=old 91=old", "90=new 91=new", "90=old 91=old"}}, withRestart(2), "differs 1, not-shown 0",
+		},
 		"all nodes have lost the write": {
 			written{answers: [3]string{"20=new 90=old 91=old", "20=new 90=old 91=old", "20=new 90=old 91=old"}}, withRestart(0, 1, 2),
 			"not-kept 0, not-kept 1, not-kept 2",

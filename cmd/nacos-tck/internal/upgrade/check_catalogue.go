@@ -58,6 +58,7 @@ func conditionsOf(p *plan.Plan) requirements.Deployment {
 
 	if facts := p.Steps[0].Old; facts != nil && (facts.Storage.Is(deployment.Embedded) || facts.Storage.Is(deployment.MySQL)) {
 		known[requirements.MySQL] = facts.Storage.Is(deployment.MySQL)
+		known[requirements.ExternalStorage] = facts.Storage.Is(deployment.MySQL)
 		known[requirements.OtherDatabase] = false
 	}
 	return known

@@ -67,7 +67,7 @@ func fullBeatOfKnown() scenario {
 			light := s.NewInstanceAs("light", i.Service)
 			disabled := s.NewInstanceAs("disabled", i.Service)
 			s.Register("register", disabled.With("enabled", "false"))
-			s.Register("register", i.With("weight", "2").With("metadata", `{"a":"1"}`))
+			s.Register("register", i.With("weight", "2").With("metadata", `{"a":"1"}`).With("clusterName", "DEFAULT"))
 			s.Register("register", light.With("weight", "2").With("metadata", `{"a":"1"}`).With("clusterName", "c2"))
 			s.AwaitVisible(until.Registered(s, disabled), until.Listed(s.List, i, light))
 			s.FullBeat("beat", i, map[string]any{"weight": 9, "metadata": map[string]string{"q": "1"}, "cluster": "c3"})
@@ -79,10 +79,10 @@ func fullBeatOfKnown() scenario {
 		Checks: []suites.Check{
 			check("full-beat-changes-no-data", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("beat").ForKnownInstance())
-				g.Expect(h).To(match.HaveResponse("after").Satisfying("the instance outside c3, with weight 2 and metadata a=1", func(a match.Answer) bool {
+				g.Expect(h).To(match.HaveResponse("after").Satisfying("the instance in DEFAULT with weight 2 and metadata a=1", func(a match.Answer) bool {
 					hosts, _ := a.Hosts()
 					return slices.ContainsFunc(hosts, func(x match.Host) bool {
-						return x.Address == match.Fact(h, "instance") && x.Cluster != "c3" && x.Weight == 2 &&
+						return x.Address == match.Fact(h, "instance") && x.Cluster == "DEFAULT" && x.Weight == 2 &&
 							maps.Equal(x.Metadata, map[string]string{"a": "1"})
 					})
 				}))

@@ -48,8 +48,14 @@ func reregistration() scenario {
 					Showing(h, "instance", "the new metadata alone", func(x match.Host) bool {
 						return len(x.Metadata) == 1 && x.Metadata["generation"] == "2"
 					}))
+
+				// The name of the default cluster has a check of its own.
+				list, _ := h.Named("changed").First()
+				before, _ := match.Read(list).Host(match.Fact(h, "instance"))
 				g.Expect(h).To(match.HaveResponse("bare").ShowingOnly(h, "instance").
-					Showing(h, "instance", "the defaults", func(x match.Host) bool { return x.Weight == 1 && len(x.Metadata) == 0 }))
+					Showing(h, "instance", "the defaults", func(x match.Host) bool {
+						return x.Weight == 1 && x.Cluster == before.Cluster && len(x.Metadata) == 0
+					}))
 			}),
 			check("cluster-move-replaces", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("moved").ShowingOnly(h, "instance").
