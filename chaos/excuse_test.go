@@ -207,3 +207,24 @@ func TestAStoredResultWithoutAnObstacleShowsItsOverload(t *testing.T) {
 	stored := reports.CheckResult{Verdict: reports.Inconclusive, Reason: "this proves nothing, because the test machine was overloaded: 70 %"}
 	NewWithT(t).Expect(invariant.IsDueToOverload(stored)).To(BeTrue())
 }
+
+func TestAScenarioThatCouldNotBeginMayPassLater(t *testing.T) {
+	g := NewWithT(t)
+	lost := wrongItems("partition", "lost", 2)
+	with := func(verdict reports.Verdict, code string) reports.CheckResult {
+		return reports.CheckResult{ID: lost.ID, Requirement: lost.Requirement, Area: lost.Area, Verdict: verdict, Code: code, Reason: "no leader"}
+	}
+
+	notBegun := with(reports.Untestable, "prerequisite")
+	first := &reports.Run{Checks: []reports.CheckResult{notBegun}}
+	first.Kind = reports.ChaosRun
+
+	later := []reports.CheckResult{notBegun, with(reports.Pass, ""), lost}
+	decision.Apply(written(t, first, &fixtures.Expectations{}).Reports(), later)
+
+	g.Expect(later).To(HaveExactElements(
+		HaveField("Expectation.Status", reports.Expected),
+		HaveField("Expectation.Status", reports.Expected),
+		HaveField("Expectation.Status", reports.Unexpected),
+	))
+}

@@ -202,7 +202,7 @@ func TestAWriteOfAnAccountHasAnExpectedAnswerBeforeTheFaults(t *testing.T) {
 		}
 
 		hasExpected := func(key string) bool {
-			_, isKnown := e.expectedIn(e.periodAfter(it, key, w, never))
+			_, isKnown := e.expectedIn(e.periodAfter(it, key, w, never), w.Node)
 			return isKnown
 		}
 		g.Expect(slices.Collect(maps.Keys(w.Before))).To(ContainElement(Satisfy(hasExpected)), it.Name)
