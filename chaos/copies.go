@@ -46,6 +46,7 @@ func bestSighting(sightings []reports.Sighting) reports.Sighting {
 
 		return cmp.Or(
 			lists.FalseFirst(!a.NeedsNoFault(), !b.NeedsNoFault()),
+			lists.FalseFirst(itemA == reports.Recipe{}, itemB == reports.Recipe{}),
 			lists.FalseFirst(readback.DependsOnMoment(itemA), readback.DependsOnMoment(itemB)),
 			lists.FalseFirst(itemA.Then != "", itemB.Then != ""),
 			cmp.Compare(len(b.Violation.Items), len(a.Violation.Items)),

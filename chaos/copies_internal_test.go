@@ -109,6 +109,7 @@ func TestTheSimplestItemIsCopied(t *testing.T) {
 		of(reports.Recipe{Write: "create", Then: "update", When: "before"}, 4, 5, 6),
 		of(reports.Recipe{Write: "create", When: "during"}, 7, 8, 9, 10),
 		of(reports.Recipe{Write: "create", Then: "delete", When: "after"}, 11, 12, 13, 14, 15),
+		of(reports.Recipe{}),
 	}
 
 	for i, best := range bestFirst {

@@ -210,21 +210,32 @@ func TestAStoredResultWithoutAnObstacleShowsItsOverload(t *testing.T) {
 
 func TestAScenarioThatCouldNotBeginMayPassLater(t *testing.T) {
 	g := NewWithT(t)
-	lost := wrongItems("partition", "lost", 2)
-	with := func(verdict reports.Verdict, code string) reports.CheckResult {
-		return reports.CheckResult{ID: lost.ID, Requirement: lost.Requirement, Area: lost.Area, Verdict: verdict, Code: code, Reason: "no leader"}
+	with := func(area string, verdict reports.Verdict, code string) reports.CheckResult {
+		c := failedCheck("configurations", area, code)
+		c.Verdict = verdict
+		return c
+	}
+	fileAfter := func(before *fixtures.Expectations, checks ...reports.CheckResult) *fixtures.Expectations {
+		run := &reports.Run{Checks: checks}
+		run.Kind = reports.ChaosRun
+		return written(t, run, before)
+	}
+	statusWith := func(known *fixtures.Expectations, c reports.CheckResult) reports.Status {
+		checks := []reports.CheckResult{c}
+		decision.Apply(known.Reports(), checks)
+		return checks[0].Expectation.Status
 	}
 
-	notBegun := with(reports.Untestable, "prerequisite")
-	first := &reports.Run{Checks: []reports.CheckResult{notBegun}}
-	first.Kind = reports.ChaosRun
+	notBegun := with("partition", reports.Untestable, "prerequisite")
+	passed := with("partition", reports.Pass, "")
 
-	later := []reports.CheckResult{notBegun, with(reports.Pass, ""), lost}
-	decision.Apply(written(t, first, &fixtures.Expectations{}).Reports(), later)
+	byChance := fileAfter(&fixtures.Expectations{}, notBegun, with("kill", reports.Pass, ""))
+	g.Expect(statusWith(byChance, notBegun)).To(Equal(reports.Expected))
+	g.Expect(statusWith(byChance, passed)).To(Equal(reports.Expected))
+	g.Expect(statusWith(byChance, wrongItems("partition", "lost", 2))).To(Equal(reports.Unexpected))
+	g.Expect(statusWith(fileAfter(byChance, notBegun), notBegun)).To(Equal(reports.Expected))
+	g.Expect(statusWith(fileAfter(byChance, passed), notBegun)).To(Equal(reports.Unexpected), "a renewal must drop the entry")
 
-	g.Expect(later).To(HaveExactElements(
-		HaveField("Expectation.Status", reports.Expected),
-		HaveField("Expectation.Status", reports.Expected),
-		HaveField("Expectation.Status", reports.Unexpected),
-	))
+	noneHasBegun := fileAfter(&fixtures.Expectations{}, notBegun)
+	g.Expect(statusWith(noneHasBegun, passed)).To(Equal(reports.Stale))
 }

@@ -106,7 +106,7 @@ func (e *evaluation) examineWrite(it *itemRecording, w *entry, until time.Durati
 		periods = append(periods, e.periodAfter(it, key, w, until))
 	}
 
-	expected := e.expectedAnswers(w, periods)
+	expected := e.expectedAnswers(it, w, periods)
 	for _, p := range periods {
 		if answer, isKnown := expected[p.key]; isKnown {
 			e.compareWith(p, answer)
@@ -193,7 +193,7 @@ func (e *evaluation) compareWith(p period, expected entry) {
 	}
 
 	// If all other nodes differ from the writer, the writer may be the node that is wrong. But it is right to lack what it has deleted.
-	isWriterAlone := len(wrongNodes) == e.nodes-1 && !wrongNodes[expected.Node]
+	isWriterAlone := expected.Node == p.write.Node && len(wrongNodes) == e.nodes-1 && !wrongNodes[expected.Node]
 	showsDeletion := !p.write.KeepsItem && expected.Digest == refused
 	for _, f := range found {
 		f.WrongNodes = nodesWithDigest[f.digest]

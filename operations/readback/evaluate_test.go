@@ -107,6 +107,9 @@ func TestFindings(t *testing.T) {
 		"a restarted writer lacks the write, and another node lacks the item": {
 			written{answers: [3]string{"90=old 91=old", "90=refused 91=refused", "90=old 91=old"}}, withRestart(0, 1), "differs 1, not-shown 0",
 		},
+		"a restarted writer lacks the write, and another node is more outdated": {
+			written{answers: [3]string{"90=old 91=old", "-5=older 90=older 91=older", "90=old 91=old"}}, withRestart(0), "differs 1, not-shown 0",
+		},
 		"the writer lacks the write without a restart": {
 			written{answers: [3]string{"90=old 91=old", "90=new 91=new", "90=old 91=old"}}, withRestart(2), "differs 1, not-shown 0",
 		},
@@ -185,4 +188,14 @@ func TestAResponseWithTheStatusZeroIsAnError(t *testing.T) {
 	_, digest, _ := new(read).examine(response{exchange: exchange{Err: `transport connection broken: malformed HTTP status code "0"`}})
 
 	NewWithT(t).Expect(digest).To(Equal(refused))
+}
+
+// TestTheOnlyNodeThatHasKeptAWriteIsNoSuspect matters because a known defect of any suspect excuses a finding.
+func TestTheOnlyNodeThatHasKeptAWriteIsNoSuspect(t *testing.T) {
+	result := written{answers: [3]string{"90=old 91=old", "90=new 91=new", "90=old 91=old"}}.evaluate(t, withRestart(0))
+	words := Words{Node: func(node int) string { return fmt.Sprint("node ", node) }, Time: time.Duration.String}
+
+	g := NewWithT(t)
+	g.Expect(result.Findings).To(HaveExactElements(HaveField("Suspects", []int{0}), HaveField("Suspects", []int{2})))
+	g.Expect(result.Findings[0].Describe(words)).To(HaveSuffix("node 0 got write.v1 at 0s, and node 1 has shown it"))
 }

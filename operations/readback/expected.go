@@ -7,11 +7,11 @@ import (
 
 // This file chooses the answers that all nodes must give after a write.
 
-// expectedAnswers returns, by the keys of the reads, how the node of a write has shown that write.
+// expectedAnswers returns the answers that all nodes must give, by the keys of the reads. As a rule, they are those of the writer.
 //
-// During a fault, that node may restart before it is read, and then lack the write like any other node. The answers of a node that
+// During a fault, the writer may restart before it is read, and then lack the write like any other node. The answers of a node that
 // shows the write are expected in that case. Otherwise, the only right node would be blamed for having data that should not exist.
-func (e *evaluation) expectedAnswers(w *entry, periods []period) map[string]entry {
+func (e *evaluation) expectedAnswers(it *itemRecording, w *entry, periods []period) map[string]entry {
 	answersOf := func(node int) map[string]entry {
 		answers := map[string]entry{}
 		for _, p := range periods {
@@ -28,7 +28,7 @@ func (e *evaluation) expectedAnswers(w *entry, periods []period) map[string]entr
 	}
 
 	for node := range e.nodes {
-		if answers := answersOf(node); w.isShownIn(answers) {
+		if answers := answersOf(node); it.isShownIn(w, answers) {
 			return answers
 		}
 	}
@@ -57,15 +57,22 @@ func (w *entry) isUnchangedIn(answers map[string]entry) bool {
 	return len(w.Before) > 0
 }
 
-// isShownIn reports whether some read of a write has another answer than before. Only a deletion may show as a refusal.
-func (w *entry) isShownIn(answers map[string]entry) (isShown bool) {
+// isShownIn reports whether some read of a write has a new answer. An answer that any node has given before that write may only be
+// outdated, and only a deletion may show as a refusal.
+func (it *itemRecording) isShownIn(w *entry, answers map[string]entry) (isShown bool) {
 	for key, before := range w.Before {
 		answer, isKnown := answers[key]
-		isChanged := answer.Digest != before
-		if !isKnown || (isChanged && answer.Digest == refused && w.KeepsItem) {
+		if isKnown && answer.Digest == before {
+			continue
+		}
+
+		isOutdated := slices.ContainsFunc(it.reads[key], func(r entry) bool {
+			return r.event.Received < w.event.Sent && r.Digest == answer.Digest
+		})
+		if !isKnown || isOutdated || (answer.Digest == refused && w.KeepsItem) {
 			return false
 		}
-		isShown = isShown || isChanged
+		isShown = true
 	}
 	return isShown
 }

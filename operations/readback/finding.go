@@ -141,6 +141,10 @@ func (f Finding) Describe(w Words) string {
 	case NotKept:
 		return fmt.Sprintf("%s: %s; that node had been right since %s", f.Item.Name, wrong, write)
 	}
+
+	if f.comparedWith != f.Writer {
+		return fmt.Sprintf("%s: %s; %s, and %s has shown it", f.Item.Name, wrong, write, w.Node(f.comparedWith))
+	}
 	return fmt.Sprintf("%s: %s; %s and has shown it", f.Item.Name, wrong, write)
 }
 

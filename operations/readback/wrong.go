@@ -23,7 +23,7 @@ func (p period) waysOfBeingWrong(expected, found entry) (ways []string) {
 		ways = waysOf(compare.Differences(found.Facts, expected.Facts))
 	}
 
-	// The expected answer is only the answer of the writer, which can be the wrong node.
+	// The expected answer is only the answer of one node, which can be the wrong node.
 	if p.hasForeignContent(found) || p.hasForeignContent(expected) {
 		ways = append(ways, reports.WrongForeign)
 	}
