@@ -90,7 +90,8 @@ func isKnownDefect(e reports.Expectation) bool {
 	return e.MayPass && e.Finding == "" && e.Excuse != reports.ExcuseNewlyDecided
 }
 
-// ReasonsOfKnownDefects returns the reasons of all known defects that a check has shown, if they excuse it. Its standing has only one.
+// ReasonsOfKnownDefects returns the reasons of all known defects that a check has shown, if they excuse it.
+// The field Expectation of the check has room for only one of them.
 func ReasonsOfKnownDefects(c reports.CheckResult, expectations []reports.Expectation) []string {
 	if c.Verdict != reports.Fail || !c.Expectation.KnownDefect {
 		return nil
