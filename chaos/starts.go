@@ -19,10 +19,13 @@ import (
 // The codes with which awaitNode reports a node that keeps running. No report has them.
 const (
 	timedOut   = "timeout"
-	deadlocked = "deadlock"
+	deadlocked = string(cluster.Deadlock)
+	notWoken   = string(cluster.LostWakeup)
 )
 
-// A node that does not answer is examined for a deadlock with a thread dump. Most nodes start before the first one.
+func isKnownHang(why string) bool { return why == deadlocked || why == notWoken }
+
+// A node that does not answer is examined for a known hang with a thread dump. Most nodes start before the first one.
 const (
 	firstThreadDump  = 20 * time.Second
 	threadDumpPeriod = 10 * time.Second
@@ -38,10 +41,8 @@ func (r *runner) awaitNodes(ctx context.Context, f *history.Fault) {
 		why := r.awaitNode(ctx, node, began, f)
 
 		// Without further starts, one known defect would leave all other checks of the scenario undecided.
-		for restarts := 0; why == deadlocked && restarts < launch.MostRestarts; restarts++ {
-			f.Deadlocked = append(f.Deadlocked, node)
-			harm.CompactStarting(ctx, fixtures.HTTPOptionsOf(r.Cluster.Nodes()), node) // a long log makes the deadlock more likely
-			r.startAgain(ctx, node, fmt.Sprintf("Node %d had a deadlock in its start, and was started again. Its log has the thread dump.", node))
+		for restarts := 0; isKnownHang(why) && restarts < launch.MostRestarts; restarts++ {
+			r.startAfterHang(ctx, node, why, f)
 			why = r.awaitNode(ctx, node, time.Now(), f)
 		}
 
@@ -51,7 +52,7 @@ func (r *runner) awaitNodes(ctx context.Context, f *history.Fault) {
 		}
 
 		if why != "" {
-			r.giveUp(node, why)
+			r.giveUp(node, why, f)
 			return
 		}
 	}
@@ -59,10 +60,24 @@ func (r *runner) awaitNodes(ctx context.Context, f *history.Fault) {
 	r.hindered = nil
 }
 
+// startAfterHang adds a known hang to the fault, and starts the node again.
+func (r *runner) startAfterHang(ctx context.Context, node int, why string, f *history.Fault) {
+	hang := "a lost wakeup"
+	if why == deadlocked {
+		hang = "a deadlock"
+		f.Deadlocked = append(f.Deadlocked, node)
+		harm.CompactStarting(ctx, fixtures.HTTPOptionsOf(r.Cluster.Nodes()), node) // a long log makes the deadlock more likely
+	} else {
+		f.LostWakeup = append(f.LostWakeup, node)
+	}
+
+	r.startAgain(ctx, node, fmt.Sprintf("Node %d had %s in its start, and was started again. Its log has the thread dump.", node, hang))
+}
+
 // reasonToStartAgain returns a sentence if an operator or a service manager would start a node once more, or "".
 func (r *runner) reasonToStartAgain(node int, why string) string {
 	switch {
-	case why == deadlocked: // it has had all its starts
+	case isKnownHang(why): // it has had all its starts
 		return ""
 	case why == timedOut && r.nodesMayHang:
 		return fmt.Sprintf("Node %d hung when all nodes started together, as Nacos can with embedded storage, and was started again.", node)
@@ -91,16 +106,19 @@ func (r *runner) startAgain(ctx context.Context, node int, note string) {
 	r.startDeadline = time.Now().Add(r.Wait)
 }
 
-func (r *runner) giveUp(node int, why string) {
+func (r *runner) giveUp(node int, why string, f *history.Fault) {
 	switch why {
 	case timedOut:
 		why = "it did not answer within " + reports.Duration(r.Wait) + " (--wait)."
 	case deadlocked:
-		why = "its last start has ended in a deadlock too."
+		why = "its last start has ended in a deadlock."
+	case notWoken:
+		why = "its last start has ended in a lost wakeup."
 	}
 
 	r.rec.Fact(history.EventNote, fmt.Sprintf("Node %d has not come back, so there were no further steps: %s", node, why))
-	r.ShowProgress(fmt.Sprintf("node %d has not come back: %s", node, why))
+	f.FailedStart = fmt.Sprintf("node %d has not come back: %s", node, why)
+	r.ShowProgress(f.FailedStart)
 	r.lost = true
 }
 
@@ -118,7 +136,7 @@ func (r *runner) awaitNode(ctx context.Context, node int, started time.Time, f *
 			why = r.stoppedRaft(ctx, node)
 		}
 		if why == "" && time.Now().After(nextDump) {
-			why = r.findDeadlock(ctx, node)
+			why = r.findHang(ctx, node)
 			nextDump = time.Now().Add(threadDumpPeriod)
 		}
 		if why != "" {
@@ -159,16 +177,11 @@ func (r *runner) ended(ctx context.Context, node int) string {
 	return ""
 }
 
-// findDeadlock returns deadlocked or "". It examines no node of an upgrade, where a node that needs a second start is a result.
-func (r *runner) findDeadlock(ctx context.Context, node int) string {
-	observer, observes := r.Cluster.(cluster.DeadlockObserver)
+// findHang returns deadlocked, notWoken or "". It examines no node of an upgrade, where a node that needs a second start is a result.
+func (r *runner) findHang(ctx context.Context, node int) string {
+	observer, observes := r.Cluster.(cluster.HangObserver)
 	if !observes || isUpgrade(r.scenario) {
 		return ""
 	}
-
-	isDeadlocked := observer.IsDeadlocked(ctx, node)
-	if isDeadlocked {
-		return deadlocked
-	}
-	return ""
+	return string(observer.FindHang(ctx, node))
 }

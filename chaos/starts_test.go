@@ -12,19 +12,20 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// deadlocking is a cluster whose killed nodes do not come back from their first starts.
-type deadlocking struct {
+// hanging is a cluster whose killed nodes do not come back from their first starts.
+type hanging struct {
 	cluster.Cluster
-	failedStarts  int
-	showsDeadlock bool
+	failedStarts int
+	hang         cluster.Hang
 	// start ends the first kill.
 	start cluster.Undo
 }
 
-func (c *deadlocking) Inject(ctx context.Context, f cluster.Fault) (_ cluster.Undo, err error) {
+func (c *hanging) Inject(ctx context.Context, f cluster.Fault) (_ cluster.Undo, err error) {
 	if c.start == nil {
 		c.start, err = c.Cluster.Inject(ctx, f)
 	}
@@ -38,17 +39,19 @@ func (c *deadlocking) Inject(ctx context.Context, f cluster.Fault) (_ cluster.Un
 	}, err
 }
 
-func (c *deadlocking) IsDeadlocked(context.Context, int) bool { return c.showsDeadlock }
+func (c *hanging) FindHang(context.Context, int) cluster.Hang { return c.hang }
 
-func TestANodeInADeadlockFailsOneCheckAndStartsAgain(t *testing.T) {
+func TestANodeWithAKnownHangFailsOneCheckAndStartsAgain(t *testing.T) {
 	for name, row := range map[string]struct {
-		cluster deadlocking
+		cluster hanging
 		code    string
 	}{
-		"a deadlock":               {deadlocking{failedStarts: 1, showsDeadlock: true}, invariant.DeadlockInStart},
-		"two deadlocks":            {deadlocking{failedStarts: 2, showsDeadlock: true}, invariant.DeadlockInStart},
-		"a deadlock at each start": {deadlocking{failedStarts: 3, showsDeadlock: true}, "unavailable"},
-		"another cause":            {deadlocking{failedStarts: 1}, "unavailable"},
+		"a deadlock":                  {hanging{failedStarts: 1, hang: cluster.Deadlock}, invariant.DeadlockInStart},
+		"two deadlocks":               {hanging{failedStarts: 2, hang: cluster.Deadlock}, invariant.DeadlockInStart},
+		"a deadlock at each start":    {hanging{failedStarts: 3, hang: cluster.Deadlock}, "unavailable"},
+		"a lost wakeup":               {hanging{failedStarts: 1, hang: cluster.LostWakeup}, invariant.LostWakeupInStart},
+		"a lost wakeup at each start": {hanging{failedStarts: 3, hang: cluster.LostWakeup}, "unavailable"},
+		"another cause":               {hanging{failedStarts: 1}, "unavailable"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -59,24 +62,28 @@ func TestANodeInADeadlockFailsOneCheckAndStartsAgain(t *testing.T) {
 			})
 
 			expectVerdict(t, run, "availability", reports.Fail, row.code)
-			if row.code == invariant.DeadlockInStart {
-				NewWithT(t).Expect(run.Checks).NotTo(ContainElement(HaveField("Verdict", reports.Inconclusive)))
-				expectVerdict(t, run, "members", reports.Pass, "")
+			if row.code == "unavailable" {
+				titles := lists.Distinct(run.Problems(), func(p reports.Problem) string { return p.Title })
+				NewWithT(t).Expect(titles).To(HaveExactElements(HaveSuffix(", a node does not come back")))
+				NewWithT(t).Expect(run.Problems()[0].Checks[0].Reason).To(MatchRegexp(`^node \d has not come back: `))
+				return
 			}
+			NewWithT(t).Expect(run.Checks).NotTo(ContainElement(HaveField("Verdict", reports.Inconclusive)))
+			expectVerdict(t, run, "members", reports.Pass, "")
 		})
 	}
 }
 
 // ending is a cluster whose killed node ends in its first starts.
 type ending struct {
-	deadlocking
+	hanging
 	status string
 	killed []int
 }
 
 func (c *ending) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, error) {
 	c.killed = f.Nodes
-	return c.deadlocking.Inject(ctx, f)
+	return c.hanging.Inject(ctx, f)
 }
 
 func (c *ending) Ended(_ context.Context, node int) string {
@@ -104,7 +111,7 @@ func TestANodeThatHasMissedAnElectionFailsOneCheckAndStartsAgain(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			run := simulate(t, threeNodes, shipped(t, "kill"), func(o *chaos.Options) {
-				o.Cluster = &ending{deadlocking: deadlocking{Cluster: o.Cluster, failedStarts: row.failedStarts}, status: row.status}
+				o.Cluster = &ending{hanging: hanging{Cluster: o.Cluster, failedStarts: row.failedStarts}, status: row.status}
 			})
 
 			expectVerdict(t, run, "availability", reports.Fail, row.code)
@@ -121,7 +128,7 @@ func TestANodeInADeadlockIsAskedForARaftSnapshotThroughAnotherNode(t *testing.T)
 
 	var requests atomic.Int32
 	simulate(t, filteringSnapshots(&requests, nil), shipped(t, "kill"), func(o *chaos.Options) {
-		o.Cluster = &deadlocking{Cluster: o.Cluster, failedStarts: 1, showsDeadlock: true}
+		o.Cluster = &hanging{Cluster: o.Cluster, failedStarts: 1, hang: cluster.Deadlock}
 	})
 
 	NewWithT(t).Expect(requests.Load()).To(BeEquivalentTo(1))

@@ -31,6 +31,9 @@ const NoLongerApplies = "no-longer-applies"
 // CodeUnreachable is the reason code of a check that is inconclusive because the server may be unable to reach nacos-tck.
 const CodeUnreachable = "unreachable"
 
+// CodeUnread is the reason code of a check that is inconclusive because a node has not shown its data at the end of a scenario.
+const CodeUnread = "unread"
+
 // IsFailure reports whether the verdict is fail, undeclared or untestable.
 func (v Verdict) IsFailure() bool { return failed(v) }
 

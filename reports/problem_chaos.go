@@ -61,8 +61,23 @@ func chaosProblems(checks []CheckResult) (problems []Problem, others []CheckResu
 	for _, group := range groups {
 		problems = append(problems, Problem{Title: titleOf(group), Checks: checksOf(group, checks, sightings), Sightings: group})
 	}
+
+	// A node that stays down shows none of its data.
+	others = slices.DeleteFunc(others, func(c CheckResult) bool {
+		isCause := func(s Sighting) bool { return s.Scenario == c.Area && s.Violation.Signature.isOfNodeThatStaysDown() }
+		at := slices.IndexFunc(problems, func(p Problem) bool { return slices.ContainsFunc(p.Sightings, isCause) })
+		if at < 0 || c.Verdict != Inconclusive || c.Code != CodeUnread {
+			return false
+		}
+
+		c.Blocked = true
+		problems[at].Checks = append(problems[at].Checks, c)
+		return true
+	})
 	return problems, others
 }
+
+func (s Signature) isOfNodeThatStaysDown() bool { return s.Given.Has(GivenNodeStaysDown) }
 
 // causeAmong returns the function that names the cause of a sighting. The sightings must begin with the worst.
 //
@@ -150,7 +165,8 @@ func joinConsequences(groups [][]Sighting) (joined [][]Sighting) {
 // unhealthy at times, and its requests can fail. A group that also shows without that loss has a cause of its own.
 func explains(cause, group []Sighting) bool {
 	lost := cause[0].Violation.Signature
-	if !lost.Wrong.Has(WrongMissing) || cause[0].Symptom.Cause != "" || group[0].followsFailedSnapshot() {
+	hasOwnCause := group[0].followsFailedSnapshot() || group[0].Violation.Signature.isOfNodeThatStaysDown()
+	if !lost.Wrong.Has(WrongMissing) || cause[0].Symptom.Cause != "" || hasOwnCause {
 		return false
 	}
 
@@ -260,7 +276,12 @@ func (s Signature) RankOfFault() int {
 }
 
 // rankOfWrong is the index of the worst word in WrongWords. Other values of properties come last.
+// The failed requests of a node that stays down come first, because they explain what the other nodes lack.
 func (s Signature) rankOfWrong() int {
+	if s.isOfNodeThatStaysDown() && s.Wrong.Has(WrongFailure) {
+		return -1
+	}
+
 	at := slices.IndexFunc(WrongWords, s.Wrong.Has)
 	if at < 0 {
 		return len(WrongWords)
@@ -281,6 +302,8 @@ func (s Signature) statement(properties string) string {
 	subject := cmp.Or(map[Words]string{RequestSubscribe: "a subscriber", RequestListen: "a listener"}[s.Read], "a node")
 
 	switch {
+	case s.isOfNodeThatStaysDown():
+		return "a node does not come back"
 	case s.Wrong.Has(WrongForeign):
 		return fmt.Sprintf("%s has %s with values that nobody has written", subject, data)
 	case s.Wrong.Has(WrongMissing):

@@ -23,6 +23,11 @@ func afterFailedSnapshot(s reports.Symptom) reports.Symptom {
 	return s
 }
 
+func ofNodeThatStaysDown(s reports.Symptom) reports.Symptom {
+	s.Details.Violations[0].Signature.Given = reports.GivenNodeStaysDown
+	return s
+}
+
 func withCause(s reports.Symptom) reports.Symptom {
 	s.Cause = "copy-expired"
 	return s
@@ -104,6 +109,13 @@ func TestAFindingOfAChaosRunIsOneCause(t *testing.T) {
 		"a known defect looks like the violations of another check": {
 			[]symptoms{{withCause(violating(persistent, "missing", afterSnapshot))}, {violating(persistent, "missing", afterSnapshot)}},
 			[]string{lacksInstances, lacksInstances},
+		},
+		"a node that stays down beside a loss at the other nodes": {
+			[]symptoms{{
+				ofNodeThatStaysDown(violating("members", "missing", afterSnapshot)), violating(persistent, "missing", afterSnapshot),
+				ofNodeThatStaysDown(violating(persistent, "failure", afterSnapshot)), ofNodeThatStaysDown(violating("configurations", "failure", afterSnapshot)),
+			}},
+			[]string{"After a restart from a Raft snapshot, a node does not come back", lacksInstances},
 		},
 		"a failed snapshot beside a defect that needs no fault": {
 			[]symptoms{

@@ -89,6 +89,9 @@ const (
 // GivenFailedSnapshot is the word of Signature.Given for durable data that is wrong after a node has failed a Raft snapshot.
 const GivenFailedSnapshot = "failed-snapshot"
 
+// GivenNodeStaysDown is the word of Signature.Given for a violation that follows from a node which has not come back.
+const GivenNodeStaysDown = "node-stays-down"
+
 // Words is a list with commas. It is a text so that rules can be compared with ==.
 type Words string
 

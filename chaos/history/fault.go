@@ -20,8 +20,12 @@ type Fault struct {
 	Certain bool `json:"certain,omitempty"`
 	// Deadlocked has a node for each start after the fault that has ended in a deadlock. It was started again.
 	Deadlocked []int `json:"deadlocked,omitempty"`
+	// LostWakeup has a node for each start after the fault that has waited for a leader which it already knew. It was started again.
+	LostWakeup []int `json:"lostWakeup,omitempty"`
 	// MissedElection has a node for each start after the fault that has ended because the node knew no leader. It was started again.
 	MissedElection []int `json:"missedElection,omitempty"`
+	// FailedStart says which node has not come back after the fault, and what the run has seen of its start.
+	FailedStart string `json:"failedStart,omitempty"`
 	// Err is why the fault could not be injected or undone.
 	Err string `json:"err,omitempty"`
 
@@ -37,6 +41,11 @@ func (f Fault) Covers(o Entry) bool {
 
 // Has reports whether the node is one of those of the fault.
 func (f Fault) Has(node int) bool { return slices.Contains(f.Nodes, node) }
+
+// HasRepeatedStart reports whether a node has needed a further start after the fault, because of a known race.
+func (f Fault) HasRepeatedStart() bool {
+	return len(f.Deadlocked)+len(f.LostWakeup)+len(f.MissedElection) > 0
+}
 
 // StopsNodes reports whether the nodes of the fault answer nobody.
 func (f Fault) StopsNodes() bool { return f.Kind.StopsNodes() }

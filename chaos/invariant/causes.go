@@ -24,6 +24,9 @@ const (
 	EmptyAfterStart = "empty-after-start"
 	// DeadlockInStart means that a thread dump has shown the known deadlock of a starting node, and that a further start has worked.
 	DeadlockInStart = "deadlock-in-start"
+	// LostWakeupInStart means that thread dumps have shown a starting node that waits for a leader which it already knows, and that
+	// a further start has worked.
+	LostWakeupInStart = "lost-wakeup-in-start"
 	// NoLeaderInStart means that a starting node has ended because it knew no leader of Raft, and that a further start has worked.
 	NoLeaderInStart = "no-leader-in-start"
 )
@@ -137,6 +140,7 @@ func (r rule) withoutFailedStarts() rule {
 	find := r.find
 	r.find = func(e examination) *Result {
 		result := e.withFailedStart(find(e), DeadlockInStart, "had a deadlock", func(f history.Fault) []int { return f.Deadlocked })
+		result = e.withFailedStart(result, LostWakeupInStart, "had a lost wakeup", func(f history.Fault) []int { return f.LostWakeup })
 		return e.withFailedStart(result, NoLeaderInStart, "found no leader of Raft", func(f history.Fault) []int { return f.MissedElection })
 	}
 	return r
@@ -145,7 +149,9 @@ func (r rule) withoutFailedStarts() rule {
 // withFailedStart adds one kind of failed start to a result, which may be nil.
 func (e examination) withFailedStart(result *Result, code, what string, nodesOf func(history.Fault) []int) *Result {
 	at := slices.IndexFunc(e.Faults, func(f history.Fault) bool { return len(nodesOf(f)) > 0 })
-	if at < 0 {
+
+	// If a node has not come back at all, that is the finding.
+	if at < 0 || (result != nil && result.Verdict == reports.Fail && e.Faults[at].FailedStart != "") {
 		return result
 	}
 

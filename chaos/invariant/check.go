@@ -41,7 +41,7 @@ func (e examination) concerns(o history.Entry) bool { return slices.Contains(e.k
 const noData = "no-data"
 
 // Unread is the reason code for data that a node has not shown at the end.
-const Unread = "unread"
+const Unread = reports.CodeUnread
 
 // Check evaluates the invariant. It passes only if all faults had an effect, the data could be read after them, and no part of the
 // workload that it needs is missing without a declaration.

@@ -111,7 +111,7 @@ func (e examination) conditions() readback.Conditions {
 
 		down := e.Offset + f.Start
 		restart := readback.Restart{Nodes: f.Nodes, Down: down, Started: down + f.Undone, Ready: e.Offset + f.End}
-		if len(f.Deadlocked)+len(f.MissedElection) > 0 { // the end of the fault then says nothing about when the other nodes have loaded their data
+		if f.HasRepeatedStart() { // the end of the fault then says nothing about when the other nodes have loaded their data
 			restart.Ready = restart.Started
 		}
 		c.Restarts = append(c.Restarts, restart)

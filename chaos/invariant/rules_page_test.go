@@ -101,6 +101,7 @@ var vocabulary = []struct{ key, words, meaning string }{
 	{"given", "taken-for-ephemeral", `the server has refused a write because the service "is ephemeral"`},
 	{"given", "serves-earlier-writes", "since its start, the node serves other configurations that were written before that start"},
 	{"given", "service-forgotten", "since its start without data, the node has shown nothing of the service, which all others have"},
+	{"given", "node-stays-down", "a node has not come back, and that explains the failed request, the missing member, or the expired instance of its client"},
 	{"given", "failed-snapshot", "a node has answered a request for a Raft snapshot with an error before, and the data is durable"},
 }
 

@@ -121,7 +121,7 @@ func TestRulesHaveOnlyKnownWords(t *testing.T) {
 		for _, rule := range d.Chaos {
 			w := rule.Where
 			if w == (reports.Signature{}) {
-				g.Expect(rule.Code).To(BeElementOf(LoserServed, EmptyAfterStart, DeadlockInStart, NoLeaderInStart), "%s needs the key where", d.ID)
+				g.Expect(rule.Code).To(BeElementOf(LoserServed, EmptyAfterStart, DeadlockInStart, LostWakeupInStart, NoLeaderInStart), "%s needs the key where", d.ID)
 			}
 
 			for key, words := range map[string]reports.Words{"data": w.Data, "fault": w.Fault, "written": w.Written, "given": w.Given} {

@@ -191,6 +191,11 @@ func (e examination) serverError(s reports.Signature) string {
 	if failed, _ := e.failedSnapshotBefore(history.Never); s.Given.Has(reports.GivenFailedSnapshot) {
 		return fmt.Sprintf("%s has failed a Raft snapshot at %s: %s", history.NodeName(failed.Node), reports.Duration(failed.Start), failed.Problem)
 	}
+
+	at := slices.IndexFunc(e.Faults, func(f history.Fault) bool { return f.FailedStart != "" })
+	if at >= 0 && len(e.Crashes) == 0 && s.Given.Has(reports.GivenNodeStaysDown) {
+		return e.Faults[at].FailedStart
+	}
 	return cmp.Or(e.Crashes...)
 }
 

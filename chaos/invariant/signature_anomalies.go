@@ -137,6 +137,46 @@ func (e examination) givenOfAnomaly(a history.Anomaly) []string {
 		"over-v3":             bytes.Contains(answer, []byte("/v3/client/cs/config")),
 		"instance-listed":     bytes.Contains(answer, []byte("/instance/list")) && bytes.Contains(answer, []byte(a.Key)),
 		"taken-for-ephemeral": isExceeded && bytes.Contains(proof.Event.Data, []byte("is ephemeral service")),
+
+		reports.GivenNodeStaysDown: e.followsFromNodeThatStaysDown(a),
+	})
+}
+
+// followsFromNodeThatStaysDown reports whether an anomaly is what a healthy cluster would show too while it lacks some nodes: requests
+// fail at those nodes or without a majority, the nodes are no members, and the ephemeral instances of their clients expire.
+func (e examination) followsFromNodeThatStaysDown(a history.Anomaly) bool {
+	read := a.First()
+	if !a.Lasting {
+		return false
+	}
+
+	var down []int
+	for node := range e.Nodes {
+		if e.staysDownSince(node, read.End) {
+			down = append(down, node)
+		}
+	}
+
+	switch way := wayOf(a); {
+	case len(down) == 0:
+		return false
+	case way == reports.WrongFailure:
+		return slices.Contains(down, read.Node) || !isMajority(e.Nodes-len(down), e.Nodes)
+	case way == reports.WrongMissing && read.Kind == history.Members:
+		return true
+	case way == reports.WrongMissing && slices.Contains(ephemeral, read.Kind):
+		return read.Write != nil && slices.Contains(down, read.Write.Node)
+	}
+	return false
+}
+
+// staysDownSince reports whether a fault that began before some time has ended a node, and no read has succeeded there since.
+func (e examination) staysDownSince(node int, at time.Duration) bool {
+	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
+		succeedsLater := func(r history.Entry) bool {
+			return r.Node == node && isOfNode(r) && r.Outcome == history.OK && r.Start > f.Start+f.Injected
+		}
+		return restarts(f, node) && f.Start <= at && !slices.ContainsFunc(e.Reads, succeedsLater)
 	})
 }
 

@@ -887,6 +887,20 @@ requirements:
               - code: deadlock-in-start
         workaround: Let each node write a Raft snapshot before it restarts. Restart a node that hangs; that can take several attempts.
         sources: [thread dumps of 2.5.1, "ConfigOpFailureAspect, which came with 2.3.0 (9561db324d) and is the same in 2.5.5"]
+      - id: start-ends-in-lost-wakeup
+        versions: [1.4..]
+        only: [cluster, embedded-storage]
+        simulatedIn: []
+        effect: >-
+          With embedded storage, a node stays at "Nacos is starting" until the next election if it learns of the leader of Raft before it
+          waits for one. That can happen on a busy machine.
+        scenario: kill-all
+        chaos:
+          - checks: [chaos.availability]
+            symptoms:
+              - code: lost-wakeup-in-start
+        workaround: Kill a node that hangs, and start it again.
+        sources: [thread dumps of 2.5.1, "the source of 1.4.1 to 3.3.2, where ProtocolMetaData tells a new subscriber only of later changes"]
       - id: configurations-late-after-snapshot
         versions: [2.0..]
         only: [cluster, embedded-storage]
