@@ -60,7 +60,7 @@ func TestHowManyClustersFit(t *testing.T) {
 	cheap := cluster.Usage{CPU: time.Second, Memory: 90 << 20}
 	java := cluster.Usage{CPU: 90 * time.Second, Memory: 1500 << 20}
 	fastJava := cluster.Usage{CPU: 45 * time.Second, Memory: 1500 << 20}
-	slowJava := cluster.Usage{CPU: 200 * time.Second, Memory: 1500 << 20}
+	slowJava := cluster.Usage{CPU: 125 * time.Second, Memory: 1500 << 20}
 	for _, c := range []struct {
 		cost            cluster.Usage
 		cores, parallel int

@@ -91,8 +91,9 @@ func cheapClusters(nodes, cores int) int {
 // clusters, and a slow machine takes fewer.
 //
 // Measured on two cores of a virtual machine: with a third cluster, each scenario took twice as long, and more starts of nodes failed.
+// Where the start of a cluster took two minutes of processor time, a second cluster made requests time out before any fault.
 func costlyClusters(nodes, cores int, start time.Duration) int {
-	const fastStart, slowStart = 50 * time.Second, 150 * time.Second
+	const fastStart, slowStart = 50 * time.Second, 110 * time.Second
 
 	clusters := 3 * float64(cores) / float64(max(nodes, 3)) // the clients cost as much for fewer nodes
 	switch startOfThree := 3 * start / time.Duration(nodes); {

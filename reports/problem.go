@@ -203,7 +203,7 @@ func (r *Run) importance() func(CheckResult) int {
 func (p Problem) rankOfDamage() int {
 	switch {
 	case p.Checks[0].impact() == changes.AccessAllowed:
-		return math.MinInt
+		return -1
 	case len(p.Sightings) > 0:
 		return p.Sightings[0].Violation.Signature.rankOfWrong()
 	}

@@ -49,9 +49,13 @@ func chaosProblems(checks []CheckResult) (problems []Problem, others []CheckResu
 		}
 	}
 
-	// The first sighting of a problem gives its title.
+	// The first sighting of a problem gives its title and its evidence. If a node stays down, its failed requests explain the rest.
+	isOther := func(s Sighting) bool {
+		return !s.Violation.Signature.isOfNodeThatStaysDown() || !s.Violation.Signature.Wrong.Has(WrongFailure)
+	}
 	slices.SortStableFunc(sightings, func(a, b Sighting) int {
 		return cmp.Or(
+			lists.FalseFirst(isOther(a), isOther(b)),
 			cmp.Compare(a.Violation.Signature.rankOfWrong(), b.Violation.Signature.rankOfWrong()),
 			lists.FalseFirst(!a.NeedsNoFault(), !b.NeedsNoFault()),
 			cmp.Compare(b.Symptom.Count, a.Symptom.Count))
@@ -66,7 +70,7 @@ func chaosProblems(checks []CheckResult) (problems []Problem, others []CheckResu
 	others = slices.DeleteFunc(others, func(c CheckResult) bool {
 		isCause := func(s Sighting) bool { return s.Scenario == c.Area && s.Violation.Signature.isOfNodeThatStaysDown() }
 		at := slices.IndexFunc(problems, func(p Problem) bool { return slices.ContainsFunc(p.Sightings, isCause) })
-		if at < 0 || c.Verdict != Inconclusive || c.Code != CodeUnread {
+		if at < 0 || c.Verdict != Inconclusive || c.Code != CodeUnread || c.Obstacle != "" {
 			return false
 		}
 
@@ -276,12 +280,7 @@ func (s Signature) RankOfFault() int {
 }
 
 // rankOfWrong is the index of the worst word in WrongWords. Other values of properties come last.
-// The failed requests of a node that stays down come first, because they explain what the other nodes lack.
 func (s Signature) rankOfWrong() int {
-	if s.isOfNodeThatStaysDown() && s.Wrong.Has(WrongFailure) {
-		return -1
-	}
-
 	at := slices.IndexFunc(WrongWords, s.Wrong.Has)
 	if at < 0 {
 		return len(WrongWords)

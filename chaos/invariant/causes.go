@@ -140,7 +140,8 @@ func (r rule) withoutFailedStarts() rule {
 	find := r.find
 	r.find = func(e examination) *Result {
 		result := e.withFailedStart(find(e), DeadlockInStart, "had a deadlock", func(f history.Fault) []int { return f.Deadlocked })
-		result = e.withFailedStart(result, LostWakeupInStart, "had a lost wakeup", func(f history.Fault) []int { return f.LostWakeup })
+		result = e.withFailedStart(result, LostWakeupInStart, "waited for a leader of Raft that it already had",
+			func(f history.Fault) []int { return f.LostWakeup })
 		return e.withFailedStart(result, NoLeaderInStart, "found no leader of Raft", func(f history.Fault) []int { return f.MissedElection })
 	}
 	return r

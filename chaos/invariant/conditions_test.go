@@ -100,11 +100,17 @@ func showsOldValue(x *example)  { x.read.Items = map[string]string{"key": "old"}
 func showsOtherItem(x *example) { x.read.Items = map[string]string{"other": "a"} }
 func otherKey(x *example)       { x.write.Key = "other" }
 func otherSubject(x *example)   { x.write.Name = "other" }
-func secondLacksIt(x *example)  { x.others[0].Items = nil }
-func nobodyShowsIt(x *example)  { x.others = nil }
-func slowInjection(x *example)  { x.fault.Injected = time.Second }
-func uncertain(x *example)      { x.fault.Certain = false }
-func inUpgrade(x *example)      { x.isUpgrade = true }
+func catchesUp(x *example) {
+	last := entry(reports.KindSample, 100, history.Operation{Node: 2, Items: map[string]string{"key": "a"}})
+	last.Subject = x.read.Subject
+	x.others = append(x.others, last)
+}
+
+func secondLacksIt(x *example) { x.others[0].Items = nil }
+func nobodyShowsIt(x *example) { x.others = nil }
+func slowInjection(x *example) { x.fault.Injected = time.Second }
+func uncertain(x *example)     { x.fault.Certain = false }
+func inUpgrade(x *example)     { x.isUpgrade = true }
 
 func snapshotAt(node int, second time.Duration, groups ...string) edit {
 	return func(x *example) {
@@ -216,8 +222,11 @@ var conditions = map[string]struct {
 	"removal-not-loaded": {
 		holds: hasCause("persistent-instances", "removal-not-loaded"),
 		given: []edit{of(history.PersistentInstances), symptom(history.NotRemoved), snapshotAt(0, 15, "group")},
-		still: []edit{writeAt(20), both(faultAt(20), snapshotAt(0, 25, "group"))},
-		not:   []edit{writeAt(21), both(faultAt(21), snapshotAt(0, 25, "group")), snapshotAt(0, 10, "group"), symptom(history.Stale), secondLacksIt},
+		still: []edit{writeAt(20), both(faultAt(20), snapshotAt(0, 25, "group")), catchesUp},
+		not: []edit{
+			writeAt(21), both(faultAt(21), snapshotAt(0, 25, "group")), snapshotAt(0, 10, "group"), symptom(history.Stale), secondLacksIt,
+			both(secondLacksIt, catchesUp),
+		},
 	},
 	"copy-expired": {
 		holds: hasCause("live-instances", "copy-expired"), given: []edit{readAt(185), func(x *example) { x.anomaly.Until = 195 * time.Second }},

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
@@ -193,8 +194,8 @@ func (e examination) serverError(s reports.Signature) string {
 	}
 
 	at := slices.IndexFunc(e.Faults, func(f history.Fault) bool { return f.FailedStart != "" })
-	if at >= 0 && len(e.Crashes) == 0 && s.Given.Has(reports.GivenNodeStaysDown) {
-		return e.Faults[at].FailedStart
+	if at >= 0 && s.Given.Has(reports.GivenNodeStaysDown) {
+		return strings.TrimSpace(cmp.Or(e.Crashes...) + "\n" + e.Faults[at].FailedStart)
 	}
 	return cmp.Or(e.Crashes...)
 }

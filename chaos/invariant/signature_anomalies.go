@@ -7,6 +7,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -113,10 +114,12 @@ func (e examination) givenOfAnomaly(a history.Anomaly) []string {
 	proof, isExceeded := e.Exceeded(e.History, a)
 	answer := read.Answer.Data
 
-	rightNodes := 0
+	var rightNodes []int
 	if read.Write != nil {
 		rightNodes = e.nodesShowing(*read.Write)
 	}
+	otherRightNodes := lists.Filter(rightNodes, func(node int) bool { return node != read.Node })
+
 	hasWrite := func(isChosen func(history.Entry) bool) bool {
 		return slices.ContainsFunc(e.Writes, func(w history.Entry) bool { return w.Key == a.Key && w.Name == read.Name && isChosen(w) })
 	}
@@ -126,8 +129,8 @@ func (e examination) givenOfAnomaly(a history.Anomaly) []string {
 		"never-repaired":      a.Lasting,
 		"never-right":         a.Symptom == history.Stale || a.Symptom == history.NotRemoved,
 		"within-limits":       !isExceeded,
-		"some-node-right":     rightNodes > 0,
-		"other-nodes-right":   rightNodes > 0 && rightNodes == e.Nodes-1,
+		"some-node-right":     len(rightNodes) > 0,
+		"other-nodes-right":   len(otherRightNodes) > 0 && len(otherRightNodes) == e.Nodes-1,
 		"not-written-here":    !hasWrite(func(w history.Entry) bool { return w.Node == read.Node }),
 		"near-change":         hasWrite(func(w history.Entry) bool { return w.Start <= read.End && read.Start <= w.End+loadTime }),
 		"at-copy-expiry":      read.Write != nil && isAtCopyExpiry(read.Start-read.Write.Start, a.Length()),
@@ -142,53 +145,15 @@ func (e examination) givenOfAnomaly(a history.Anomaly) []string {
 	})
 }
 
-// followsFromNodeThatStaysDown reports whether an anomaly is what a healthy cluster would show too while it lacks some nodes: requests
-// fail at those nodes or without a majority, the nodes are no members, and the ephemeral instances of their clients expire.
-func (e examination) followsFromNodeThatStaysDown(a history.Anomaly) bool {
-	read := a.First()
-	if !a.Lasting {
-		return false
-	}
-
-	var down []int
-	for node := range e.Nodes {
-		if e.staysDownSince(node, read.End) {
-			down = append(down, node)
-		}
-	}
-
-	switch way := wayOf(a); {
-	case len(down) == 0:
-		return false
-	case way == reports.WrongFailure:
-		return slices.Contains(down, read.Node) || !isMajority(e.Nodes-len(down), e.Nodes)
-	case way == reports.WrongMissing && read.Kind == history.Members:
-		return true
-	case way == reports.WrongMissing && slices.Contains(ephemeral, read.Kind):
-		return read.Write != nil && slices.Contains(down, read.Write.Node)
-	}
-	return false
-}
-
-// staysDownSince reports whether a fault that began before some time has ended a node, and no read has succeeded there since.
-func (e examination) staysDownSince(node int, at time.Duration) bool {
-	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
-		succeedsLater := func(r history.Entry) bool {
-			return r.Node == node && isOfNode(r) && r.Outcome == history.OK && r.Start > f.Start+f.Injected
-		}
-		return restarts(f, node) && f.Start <= at && !slices.ContainsFunc(e.Reads, succeedsLater)
-	})
-}
-
-// nodesShowing counts the nodes whose last read shows a write.
-func (e examination) nodesShowing(w history.Entry) (count int) {
+// nodesShowing returns the nodes whose last read shows a write.
+func (e examination) nodesShowing(w history.Entry) (nodes []int) {
 	for node := range e.Nodes {
 		last, wasRead := e.lastRead(w.Subject, node)
 		if wasRead && last.Outcome == history.OK && last.Items[w.Key] == w.Value {
-			count++
+			nodes = append(nodes, node)
 		}
 	}
-	return count
+	return nodes
 }
 
 // lacksOnlySomeConfigurations reports whether a node has never served a configuration since its start, although it serves others
@@ -196,7 +161,10 @@ func (e examination) nodesShowing(w history.Entry) (count int) {
 func (e examination) lacksOnlySomeConfigurations(f history.Fault, a history.Anomaly) bool {
 	read := a.First()
 	lacksConfiguration := read.Kind == history.Configurations && read.Write != nil && wayOf(a) == reports.WrongMissing
-	if !lacksConfiguration || !restarts(f, read.Node) || e.nodesShowing(*read.Write) != e.Nodes-1 || e.showsSinceStart(f, read.Node, *read.Write) {
+	if !lacksConfiguration || !restarts(f, read.Node) {
+		return false
+	}
+	if len(e.nodesShowing(*read.Write)) != e.Nodes-1 || e.showsSinceStart(f, read.Node, *read.Write) {
 		return false
 	}
 	return e.servesEarlierWrites(f, read.Node, func(w history.Entry) bool { return w.Subject == read.Subject })

@@ -479,6 +479,16 @@ requirements:
                   wrong: [healthy, valid, healthyInstanceCount]
                   nodes: all
                   lasts: for-good
+              # The node of the write has restarted before a read without a fault could confirm that write.
+              - code: unhealthy-after-start
+                where:
+                  data: [persistent-instances]
+                  lastWrite: [set-health]
+                  fault: [restart]
+                  written: [before]
+                  given: [began-after-start]
+                  wrong: [not-shown]
+                  lasts: to-the-end
         workaround: Register such instances again.
         sources:
           - alibaba/nacos#15477
