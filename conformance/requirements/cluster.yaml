@@ -892,15 +892,15 @@ requirements:
         only: [cluster, embedded-storage]
         simulatedIn: []
         effect: >-
-          With embedded storage, a node stays at "Nacos is starting" until the next election if it learns of the leader of Raft before it
-          waits for one. That can happen on a busy machine.
+          With embedded storage, a node stays at "Nacos is starting" until the next election if it loses the event that tells it of the leader
+          of Raft. That can happen on a busy machine.
         scenario: kill-all
         chaos:
           - checks: [chaos.availability]
             symptoms:
               - code: lost-wakeup-in-start
         workaround: Kill a node that hangs, and start it again.
-        sources: [thread dumps of 2.5.1, "the source of 1.4.1 to 3.3.2, where ProtocolMetaData tells a new subscriber only of later changes"]
+        sources: [thread dumps of 2.5.1, "the source of 1.4.1 to 3.3.2, where JRaftServer starts a Raft group before it stores its routes"]
       - id: configurations-late-after-snapshot
         versions: [2.0..]
         only: [cluster, embedded-storage]
