@@ -62,7 +62,7 @@ func (r *runner) awaitNodes(ctx context.Context, f *history.Fault) {
 
 // startAfterHang adds a known hang to the fault, and starts the node again.
 func (r *runner) startAfterHang(ctx context.Context, node int, why string, f *history.Fault) {
-	hang := "waited for a leader of Raft that it already had"
+	hang := "kept waiting for an election that was over"
 	if why == deadlocked {
 		hang = "had a deadlock"
 		f.Deadlocked = append(f.Deadlocked, node)
@@ -71,7 +71,7 @@ func (r *runner) startAfterHang(ctx context.Context, node int, why string, f *hi
 		f.LostWakeup = append(f.LostWakeup, node)
 	}
 
-	r.startAgain(ctx, node, fmt.Sprintf("Node %d %s in its start, and was started again. Its log has the thread dump.", node, hang))
+	r.startAgain(ctx, node, fmt.Sprintf("While it started, node %d %s. It was started again, and its log has the thread dump.", node, hang))
 }
 
 // reasonToStartAgain returns a sentence if an operator or a service manager would start a node once more, or "".
@@ -113,7 +113,7 @@ func (r *runner) giveUp(node int, why string, f *history.Fault) {
 	case deadlocked:
 		why = "its last start has ended in a deadlock."
 	case notWoken:
-		why = "in its last start, it waited for a leader of Raft that it already had."
+		why = "in its last start, it kept waiting for an election that was over."
 	}
 
 	r.rec.Fact(history.EventNote, fmt.Sprintf("Node %d has not come back, so there were no further steps: %s", node, why))

@@ -140,7 +140,7 @@ func (r rule) withoutFailedStarts() rule {
 	find := r.find
 	r.find = func(e examination) *Result {
 		result := e.withFailedStart(find(e), DeadlockInStart, "had a deadlock", func(f history.Fault) []int { return f.Deadlocked })
-		result = e.withFailedStart(result, LostWakeupInStart, "waited for a leader of Raft that it already had",
+		result = e.withFailedStart(result, LostWakeupInStart, "kept waiting for an election that was over",
 			func(f history.Fault) []int { return f.LostWakeup })
 		return e.withFailedStart(result, NoLeaderInStart, "found no leader of Raft", func(f history.Fault) []int { return f.MissedElection })
 	}
@@ -159,7 +159,7 @@ func (e examination) withFailedStart(result *Result, code, what string, nodesOf 
 	if result == nil {
 		f := e.Faults[at]
 		result = violation(code, []*reports.Event{f.Event},
-			"%s %s in its start after the %s, and answered only after a further start", history.NodeName(nodesOf(f)[0]), what, f)
+			"when %s started after the %s, it %s; it answered only after a further start", history.NodeName(nodesOf(f)[0]), f, what)
 		result.isTimeless = true
 	}
 	result.Symptoms = append(result.Symptoms, reports.Symptom{Code: code})

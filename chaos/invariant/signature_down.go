@@ -11,7 +11,7 @@ import (
 
 // This file finds the anomalies that a node causes by not coming back. They are one finding.
 
-// followsFromNodeThatStaysDown reports whether an anomaly is what a healthy cluster would show too while it lacks some nodes.
+// followsFromNodeThatStaysDown reports whether the absence of some nodes explains an anomaly.
 func (e examination) followsFromNodeThatStaysDown(a history.Anomaly) bool {
 	read := a.First()
 	if !a.Lasting {

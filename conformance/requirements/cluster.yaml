@@ -892,8 +892,8 @@ requirements:
         only: [cluster, embedded-storage]
         simulatedIn: []
         effect: >-
-          With embedded storage, a node stays at "Nacos is starting" until the next election if it loses the event that tells it of the leader
-          of Raft. That can happen on a busy machine.
+          With embedded storage, a starting node can miss the news that Raft has a leader, above all on a busy machine. It then stays at
+          "Nacos is starting" until the next election.
         scenario: kill-all
         chaos:
           - checks: [chaos.availability]

@@ -49,7 +49,7 @@ func reregistration() scenario {
 						return len(x.Metadata) == 1 && x.Metadata["generation"] == "2"
 					}))
 
-				// Another check tests the name of the default cluster, so this one takes that name from the first answer.
+				// The name of the default cluster is not the subject of this check, so it comes from the first answer.
 				list, _ := h.Named("changed").First()
 				before, _ := match.Read(list).Host(match.Fact(h, "instance"))
 				g.Expect(h).To(match.HaveResponse("bare").ShowingOnly(h, "instance").
