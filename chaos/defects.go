@@ -90,6 +90,13 @@ func (o Options) onlyShowsDefect(s scenario.Scenario) bool {
 	return false
 }
 
+// avoids reports whether the cluster has a known defect that the user has not asked for.
+func (o Options) avoids(id string) bool {
+	return !o.Defects && slices.ContainsFunc(o.defects, func(release releaseDefects) bool {
+		return slices.ContainsFunc(release.defects, func(d requirements.KnownDefect) bool { return d.ID == id })
+	})
+}
+
 // excuses returns expectations for the violations that known defects explain, and the statements that name the defects of the selected
 // checks. A cluster is not excused if the user has asked for defects or for the check.
 func (o Options) excuses(plan reports.Plan) (known []reports.Expectation, statements []reports.Statement) {

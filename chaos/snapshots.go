@@ -2,6 +2,7 @@ package chaos
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"time"
 
@@ -13,6 +14,13 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/operations/readback"
 	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// After these known defects, a node is wrong in nearly all its data. A rule that excused that would hide any other loss, so a run
+// avoids them.
+const (
+	snapshotNotWritten = "snapshot-not-written"
+	snapshotNotSent    = "snapshot-not-sent"
 )
 
 // prepareSnapshots returns a function to call at the end, while the clients still run.
@@ -126,15 +134,30 @@ func (r *runner) obstacleToSnapshots() string {
 		return "an early snapshot is not known to be harmless, so it needs a cluster that can have faults (--disposable)"
 	}
 
-	// A node of 1.x stores a snapshot without telling its services, and the catalogue has no excuse for what follows.
-	// Source: nacos 1.4.8 NamingSnapshotOperation.onSnapshotLoad; not measured.
 	isThisByDefault := func(s scenario.Scenario) bool { return s.Name == r.scenario.Name && !s.Optional }
-	first := r.Cluster.Nodes()[0]
 	isDefault := r.scenario.Copies != nil || slices.ContainsFunc(scenario.Shipped(), isThisByDefault) // copies repeat such a scenario
-	if first.IsRelease && release.Is1x(first.Version) && isDefault {
+	if !isDefault {
+		return ""
+	}
+
+	const because = "this release has the known defect %s; --defects asks for the snapshot anyway"
+	switch first := r.Cluster.Nodes()[0]; {
+	case first.IsRelease && release.Is1x(first.Version):
+		// A node of 1.x stores a snapshot without telling its services, and the catalogue has no excuse for what follows.
+		// Source: nacos 1.4.8 NamingSnapshotOperation.onSnapshotLoad; not measured.
 		return "the default scenarios ask Nacos 1.x for none"
+	case r.avoids(snapshotNotWritten):
+		return fmt.Sprintf(because, snapshotNotWritten)
+	case r.avoids(snapshotNotSent) && len(r.active) > 0:
+		return fmt.Sprintf(because, snapshotNotSent)
 	}
 	return ""
+}
+
+// needsWholeRaftLog reports whether a node of the scenario loses its data, and can get that data back only from the Raft log.
+// The snapshots of earlier scenarios have truncated that log.
+func (r *runner) needsWholeRaftLog() bool {
+	return r.avoids(snapshotNotSent) && scenario.Has(r.scenario.Steps, cluster.Erase)
 }
 
 // leaveOutHarmfulSnapshot returns the further workloads of the scenario that may run. The workload with a snapshot is left out on the

@@ -222,6 +222,41 @@ func TestTheDefaultScenariosAskNacos1ForNoSnapshot(t *testing.T) {
 	NewWithT(t).Expect(detailsOfTopic(run, snapshotsNotSeen)).To(ConsistOf(ContainSubstring("ask Nacos 1.x for none")))
 }
 
+func TestASnapshotIsLeftOutOnlyWhereAKnownDefectWouldBreakANode(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+
+	for name, row := range map[string]struct {
+		version, scenario string
+		asksForDefects    bool
+		avoided           string
+	}{
+		"the release cannot write it":       {"2.1.1", "restart", false, "snapshot-not-written"},
+		"the release cannot send it":        {"2.2.0", "pause", false, "snapshot-not-sent"},
+		"no node needs it from the leader":  {"2.2.0", "restart", false, ""},
+		"the next release can send it":      {"2.2.1", "pause", false, ""},
+		"the user has asked for the defect": {"2.2.0", "pause", true, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			g := NewWithT(t)
+
+			run := simulate(t, threeNodes, shipped(t, row.scenario), asRelease(row.version), func(o *chaos.Options) {
+				o.Defects = row.asksForDefects
+				o.Select = []string{"chaos.persistent-instances"}
+			})
+
+			g.Expect(run.Exit).To(Equal(reports.ExitExpected), "%s", console(run))
+			if row.avoided == "" {
+				g.Expect(detailsOfTopic(run, snapshotsSeen)).To(HaveLen(1))
+			} else {
+				g.Expect(detailsOfTopic(run, snapshotsSeen)).To(BeEmpty())
+				g.Expect(detailsOfTopic(run, snapshotsNotSeen)).To(ConsistOf(ContainSubstring(row.avoided)))
+			}
+		})
+	}
+}
+
 // outdatedList makes nodes list the instance of the service "operated" as it was registered, until that service gets another instance.
 type outdatedList struct {
 	isOutdated atomic.Bool

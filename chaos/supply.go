@@ -201,22 +201,32 @@ func (p *pool) canReplace() bool { return p.supply.Start != nil }
 // needsUsedClusters reports whether a further scenario may run on a cluster that is given back.
 func (p *pool) needsUsedClusters() bool { return p.supply.Reuses && p.waiting.Load() > 0 }
 
-// take returns an idle cluster, or else a new cluster.
-func (p *pool) take(ctx context.Context, name string) (l lease, err error) {
-	p.mu.Lock()
-	if len(p.idle) > 0 {
-		defer p.mu.Unlock()
-		l = p.idle[0]
-		p.idle = p.idle[1:]
-		return l, nil
+// take returns an idle cluster, or else a new cluster. With prefersNew, it replaces a cluster that has been used, if it can.
+func (p *pool) take(ctx context.Context, name string, prefersNew bool) (l lease, err error) {
+	if idle, isFound := p.takeIdle(); isFound {
+		if !prefersNew || !idle.isUsed || idle.remove == nil {
+			return idle, nil
+		}
+		idle.remove()
 	}
-	p.mu.Unlock()
 
 	endTurn := p.takeTurn(ctx)
 	defer endTurn()
 
 	l.Cluster, l.remove, err = p.supply.Start(ctx, name)
 	return l, err
+}
+
+func (p *pool) takeIdle() (l lease, isFound bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+
+	if len(p.idle) == 0 {
+		return lease{}, false
+	}
+	l = p.idle[0]
+	p.idle = p.idle[1:]
+	return l, true
 }
 
 // giveBack removes a cluster, unless it is costly and sound, or cannot be replaced.

@@ -101,6 +101,26 @@ func TestAClusterWithEmbeddedStorageWritesARaftSnapshotBeforeItIsUsedAgain(t *te
 	g.Expect(requests.Load()).To(BeNumerically(">=", servers.Nodes))
 }
 
+func TestANodeLosesItsDataOnANewClusterIfTheLeaderCannotSendASnapshot(t *testing.T) {
+	testenv.Long(t)
+	testenv.Repetitive(t)
+
+	for version, clusters := range map[string][]inprocess.Options{"2.2.0": {threeNodes, threeNodes}, "2.2.1": {threeNodes}} {
+		t.Run(version, func(t *testing.T) {
+			t.Parallel()
+
+			run, _ := runOnSupplyWith(t, func(o *chaos.Options) {
+				asRelease(version)(o)
+				o.Supply.Reuses = true
+				o.Scenarios = []scenario.Scenario{shipped(t, "partition"), shipped(t, "data-loss")} // the longer one runs first
+				o.Select = []string{"chaos.persistent-instances"}
+			}, clusters...)
+
+			NewWithT(t).Expect(run.Exit).To(Equal(reports.ExitExpected), "%s", console(run))
+		})
+	}
+}
+
 func TestAClusterThatFailsItsStartIsReplacedTwice(t *testing.T) {
 	t.Parallel()
 	g := NewWithT(t)

@@ -138,10 +138,12 @@ requirements:
         workaround: Set the switches again after the start of a node.
         sources: [alibaba/nacos#10694]
       - id: switches-not-applied
-        versions: [2.2.0..2.4.0]
+        versions: [2.1.0..2.4.0]
         only: [cluster]
         simulatedIn: []
-        effect: A cluster acknowledges a new value of a switch, such as pushVersion, and stores it. No node applies that value.
+        effect: >-
+          A cluster acknowledges a new value of a switch, such as pushVersion, and stores it. No node applies that value.
+          Before 2.2.0, this needs a slow start of the node.
         scenario: steady
         chaos:
           - checks: [chaos.read-back]
@@ -153,7 +155,8 @@ requirements:
                   lasts: to-the-end
         workaround: Send the switch to each node with debug=true, or start the nodes with nacos.naming.use-new-raft.first=true.
         sources:
-          - measured on 2.3.2
+          - measured on 2.1.2 and 2.3.2
+          - the source of 2.1.0 to 2.1.2, where ClusterVersionJudgement notifies only the observers of its first 5 s
           - the source of 2.2.0 to 2.4.0, where PersistentServiceProcessor.afterConstruct subscribes to changes only with that property
       - id: empty-service-expires-early
         versions: [2.0..2.3.1]
@@ -173,6 +176,27 @@ requirements:
                   nodes: all
                   lasts: to-the-end
         sources: [alibaba/nacos#11838]
+      - id: service-deleted-after-return
+        versions: [2.0..2.1]
+        only: [cluster]
+        simulatedIn: []
+        effect: >-
+          If an instance creates a service again within a minute after that service has expired, and the service had settings, all nodes
+          delete the service at the end of that minute. They then no longer list its instances.
+        scenario: kill-all
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: deleted-after-return
+                where:
+                  data: [persistent-instances, ephemeral-instances]
+                  writes: [create-service|update-service|update-cluster, register|register-persistent]
+                  given: [created-again, was-right]
+                  wrong: [missing]
+                  nodes: all
+                  lasts: to-the-end
+        workaround: Register the instances again.
+        sources: [measured on 2.1.2, alibaba/nacos#9586, "the source of 2.0.0 to 2.1.2, where nothing cancels the expiry of the settings"]
       - id: batch-not-copied
         versions: [2.1.1..2.3.0]
         only: [cluster]
@@ -515,6 +539,33 @@ requirements:
                   lasts: to-the-end
         workaround: Delete the releases for a tag before their configuration.
         sources: [measured on 2.5.1, "the source of 2.5.1, ConfigCacheService.remove and DumpChangeGrayConfigWorker", the source of 3.3.2]
+      - id: deleted-tag-still-served
+        versions: [1.4..2.4]
+        only: [cluster, embedded-storage]
+        simulatedIn: []
+        effect: >-
+          With embedded storage, the nodes keep serving a release for a tag after its deletion. Each node drops that release only
+          at its next start.
+        scenario: steady
+        chaos:
+          - checks: [chaos.read-back]
+            symptoms:
+              - code: tag-still-served
+                where:
+                  lastWrite: [delete-tagged]
+                  wrong: [not-shown]
+                  lasts: to-the-end
+              # The answer of the writer becomes the expected answer, although it still has the release.
+              - code: tag-still-served
+                where:
+                  lastWrite: [delete-tagged]
+                  fault: [restart]
+                  read: [get-tagged]
+                  wrong: [missing]
+                  nodes: all
+                  lasts: to-the-end
+        workaround: Restart the nodes after the deletion.
+        sources: [measured on 2.1.2, "the source of 1.4.1 to 2.4.3, where onDeleteConfigTagInfo announces the deletion of a beta"]
       - id: tag-not-copied
         versions: [2.0..2.2]
         only: [cluster, external-storage]
@@ -962,15 +1013,35 @@ requirements:
         only: [cluster, embedded-storage]
         simulatedIn: []
         effect: >-
-          With embedded storage, a node ends in its start with "did not find the Leader node" if its first query fails.
-          That can happen while the node replays a long Raft log.
+          With embedded storage, a node ends in its start with "did not find the Leader node" or "operation failure" if its first query
+          fails. That can happen while the node replays a long Raft log, or while the leader changes.
         scenario: kill
         chaos:
           - checks: [chaos.availability]
             symptoms:
               - code: no-leader-in-start
         workaround: Let each node write a Raft snapshot before it restarts, and let a service manager start a node again that has ended.
-        sources: [measured on 2.0.4 and 3.3.2, "the source of 2.0.4 to 3.3.2, where EmbeddedDumpService does not retry after that error"]
+        sources: ["measured on 2.0.4, 2.1.2 and 3.3.2", "the source of 2.0.4 to 3.3.2, where EmbeddedDumpService does not retry after that error"]
+      - id: snapshot-not-written
+        severe: true
+        versions: [2.1.1]
+        only: [cluster]
+        simulatedIn: []
+        effect: >-
+          A Raft snapshot with a persistent instance fails, and stops the Raft group of those instances. Each node writes a snapshot
+          every 30 minutes. A chaos run asks for one only with --defects.
+        scenario: restart
+        sources: [alibaba/nacos#8931, "nacos 21b624e302; measured on 2.5.1 without that commit"]
+      - id: snapshot-not-sent
+        severe: true
+        versions: [2.1.1..2.2.0]
+        only: [cluster]
+        simulatedIn: []
+        effect: >-
+          The leader cannot send a Raft snapshot, because a class of Netty is missing. So a node that has lost its data, or has been away
+          for two snapshots, never catches up, and keeps serving its old data. A chaos run causes that only with --defects.
+        scenario: pause
+        sources: [measured on 2.1.2, sofastack/sofa-jraft#952, "the source of 2.1.1 to 2.2.0, which has JRaft 1.3.8 without Netty"]
       - id: notifications-end-with-node
         versions: [1.4..2.2]
         only: [cluster, external-storage]
