@@ -241,16 +241,15 @@ func TestASnapshotIsLeftOutOnlyWhereAKnownDefectWouldBreakANode(t *testing.T) {
 			t.Parallel()
 			g := NewWithT(t)
 
-			run := simulate(t, threeNodes, shipped(t, row.scenario), asRelease(row.version), func(o *chaos.Options) {
+			var requests atomic.Int32
+			run := simulate(t, filteringSnapshots(&requests, nil), shipped(t, row.scenario), asRelease(row.version), func(o *chaos.Options) {
 				o.Defects = row.asksForDefects
 				o.Select = []string{"chaos.persistent-instances"}
 			})
 
 			g.Expect(run.Exit).To(Equal(reports.ExitExpected), "%s", console(run))
-			if row.avoided == "" {
-				g.Expect(detailsOfTopic(run, snapshotsSeen)).To(HaveLen(1))
-			} else {
-				g.Expect(detailsOfTopic(run, snapshotsSeen)).To(BeEmpty())
+			g.Expect(requests.Load() == 0).To(Equal(row.avoided != ""))
+			if row.avoided != "" {
 				g.Expect(detailsOfTopic(run, snapshotsNotSeen)).To(ConsistOf(ContainSubstring(row.avoided)))
 			}
 		})

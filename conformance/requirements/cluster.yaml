@@ -177,7 +177,7 @@ requirements:
                   lasts: to-the-end
         sources: [alibaba/nacos#11838]
       - id: service-deleted-after-return
-        versions: [2.0..2.1]
+        versions: [2.0..2.1.2]
         only: [cluster]
         simulatedIn: []
         effect: >-
@@ -540,7 +540,7 @@ requirements:
         workaround: Delete the releases for a tag before their configuration.
         sources: [measured on 2.5.1, "the source of 2.5.1, ConfigCacheService.remove and DumpChangeGrayConfigWorker", the source of 3.3.2]
       - id: deleted-tag-still-served
-        versions: [1.4..2.4]
+        versions: [1.4..2.4.3]
         only: [cluster, embedded-storage]
         simulatedIn: []
         effect: >-
