@@ -65,12 +65,10 @@ func (r *runner) mostRestarted() (most int) {
 // awaitLoadOfNewCluster waits until no node of a new cluster can load the ephemeral instances of the others any more. That load undoes
 // some writes. An excuse for those writes would also cover a server that loses them for another reason.
 func (r *runner) awaitLoadOfNewCluster(ctx context.Context) {
-	const retryOfLoad = 30 * time.Second
-
 	first := r.Cluster.Nodes()[0]
 	mayLoad := r.size() > 1 && !first.IsReferenceNode && !first.IsReferenceProcess
 	if mayLoad {
-		workload.Sleep(ctx, retryOfLoad)
+		workload.Sleep(ctx, invariant.LimitsOf(first.Line).LoadRetry)
 	}
 }
 

@@ -447,9 +447,6 @@ func TestANodeThatRestartsAloneHidesAConfigurationOnlyIfItHasLoadedItsCache(t *t
 		g := NewWithT(t)
 		e, a := exampleWithOtherWrite(c.otherAt, c.shown, c.edit)
 		g.Expect(isHiddenAfterStart(e, a)).To(Equal(c.isHidden), name)
-
-		e.Limits = LimitsOf("2.2")
-		g.Expect(isHiddenAfterStart(e, a)).To(BeFalse(), name)
 	}
 }
 

@@ -18,6 +18,9 @@ type Limits struct {
 	Detection time.Duration
 	// CopyExpiry is how long a node keeps an instance whose removal it has missed.
 	CopyExpiry time.Duration
+	// LoadRetry is when a starting node that has reached no other node tries again to load their ephemeral instances.
+	// Source: nacos 2.5.1 DistroLoadDataTask, and nacos 2.1.2 GlobalConfig.getLoadDataRetryDelayMillis
+	LoadRetry time.Duration
 
 	// line is the release line of the cluster.
 	line string
@@ -27,9 +30,14 @@ type Limits struct {
 func LimitsOf(line string) Limits {
 	l := Limits{Replication: 15 * time.Second, Recovery: 30 * time.Second, Detection: 25 * time.Second, CopyExpiry: 190 * time.Second}
 	l.line = line
-	if l.is1x() {
+	l.LoadRetry = 30 * time.Second
+
+	switch {
+	case l.is1x():
 		l.Recovery = 45 * time.Second
 		l.CopyExpiry = 60 * time.Second
+	case line == "2.0":
+		l.LoadRetry = 60 * time.Second
 	}
 	return l
 }

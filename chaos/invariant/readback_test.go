@@ -166,6 +166,8 @@ func loading(snapshots ...cluster.LoadedSnapshot) findingEdit {
 func on1x(e *examination, _ *readback.Finding) { e.Limits = LimitsOf("1.4") }
 func on2x(e *examination, _ *readback.Finding) { e.Limits = LimitsOf("2.5") }
 
+func onLine20(e *examination, _ *readback.Finding) { e.Limits = LimitsOf("2.0") }
+
 func failedAt(node int) findingEdit {
 	return inFinding(func(f *readback.Finding) {
 		f.HasWriteFailed = true
@@ -337,12 +339,12 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 		},
 		"undone-by-load": {
 			given: edits{inHistory(faultOn(0, 1, 2)), afterWrites("deregister"), ephemeral, withCode(readback.NotShown), writtenAt(55)},
-			still: edits{writtenAt(10), withEarlierLoss(2), withEarlierLoss(36), func(e *examination, f *readback.Finding) {
-				on1x(e, f)
-				afterWrites("update-metadata")(e, f)
-			}},
+			still: edits{
+				writtenAt(10), withEarlierLoss(2), withEarlierLoss(36),
+				together(on1x, afterWrites("update-metadata")), together(onLine20, writtenAt(85)),
+			},
 			not: edits{
-				writtenAt(9), writtenAt(56), inHistory(faultOn(0, 1)), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)),
+				writtenAt(9), writtenAt(56), together(onLine20, writtenAt(86)), inHistory(faultOn(0, 1)), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)),
 				anyItem, afterWrites("update"), together(withCode(readback.Differs), inEntries), withEarlierLoss(3),
 			},
 		},

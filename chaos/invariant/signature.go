@@ -9,7 +9,6 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
-	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -163,7 +162,6 @@ func (e examination) givenOfRun(w wrongNode) []string {
 		"on-1.x":                    e.is1x(),
 		"since-2.0":                 !e.is1x(),
 		"on-line-2.0-or-2.2":        e.line == "2.0" || e.line == "2.2",
-		"since-2.3":                 release.Compare(e.line, "2.3") >= 0,
 		"updates-from-snapshot":     e.HasLoaded(w.node, groupOfUpdates),
 		reports.GivenFailedSnapshot: hasFailedSnapshot && !w.signature.Data.Has(ephemeralData),
 	})

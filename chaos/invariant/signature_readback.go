@@ -144,13 +144,11 @@ func (e examination) givenOfFinding(f readback.Finding) []string {
 	})
 }
 
-// loadTime is how long after its start a node may load the ephemeral data of another node. A node that finds no other node tries
-// again after 30 s, and serves meanwhile. Source: nacos 2.5.1 core/distributed/distro/task/load/DistroLoadDataTask.java
-const loadTime = 35 * time.Second
-
 // isWrittenAtLoad reports whether a write came soon after the start of all nodes, and its node has lost no write of another moment.
 // A node loads the data once, and that undoes only the writes of about one second.
 func (e examination) isWrittenAtLoad(fault history.Fault, f readback.Finding) bool {
+	loadTime := e.LoadRetry + 5*time.Second // the node serves meanwhile
+
 	isAtOtherMoment := func(other readback.Finding) bool {
 		distance := (other.WrittenAt - f.WrittenAt).Abs()
 		return other.Code == readback.NotShown && other.Item.IsEphemeral && other.Writer == f.Writer && 2*time.Second < distance && distance <= loadTime

@@ -33,7 +33,9 @@ requirements:
         versions: [1.4.1..1.4.3, 2.0.0..2.0.4]
         only: [cluster]
         simulatedIn: []
-        effect: Hundreds of new services can stop Raft for good on a busy cluster, because followers take a read in the log for a write.
+        effect: >-
+          Hundreds of new services can stop Raft for good on a busy cluster, because followers take a read in the log for a write.
+          So can a partition of the network.
         workaround: Keep the load low until all nodes have 2.1 or later. nacos-tck doctor names the stopped group, and its repair.
         sources: [measured on 2.0.4; ProtoMessageUtil.parse tells reads from writes since 1.4.4 and 2.1.0]
 
@@ -62,7 +64,7 @@ requirements:
         sources: [measured on 2.5.1]
       - id: grpc-instances-late-after-start
         severe: true
-        versions: [2.5.5..2.5, 3.3.0..]
+        versions: [2.0..2.2.0, 2.5.5..2.5, 3.3.0..]
         only: [cluster]
         simulatedIn: []
         effect: For about 10 s after its start, a node serves empty or partial lists of the instances that gRPC clients have registered at other nodes.
@@ -72,7 +74,10 @@ requirements:
             symptoms:
               - code: empty-after-start
         workaround: Give a node no clients for 15 s after it is ready, and turn on the protection against empty lists in the clients.
-        sources: [measured on 2.5.5 and 3.3.2, "nacos c86ad06ac0 and 16e3fabb02 leave gRPC clients out of the data that a starting node loads"]
+        sources:
+          - measured on 2.1.2, 2.5.5 and 3.3.2
+          - the source of 2.0.0 to 2.2.0, where ClusterRpcClientProxy connects to a node only after its first report, so the first load fails
+          - nacos c86ad06ac0 and 16e3fabb02 leave gRPC clients out of the data that a starting node loads
       - id: copy-expires-after-change
         versions: [2.1.2..2.2.4]
         only: [cluster]
@@ -625,8 +630,8 @@ requirements:
         only: [cluster]
         simulatedIn: []
         effect: >-
-          A node that starts before all others loads their ephemeral instances 30 s later. That undoes the changes of instances
-          which the node has acknowledged in the second before.
+          A node that starts before all others loads their ephemeral instances 30 s later, or 60 s on 2.0 and 2.1. That undoes the
+          changes of instances which the node has acknowledged in the second before.
         scenario: kill-all
         chaos:
           - checks: [chaos.read-back]
@@ -1098,7 +1103,7 @@ requirements:
             the source of 3.0.0 to 3.2.4, where a publication first writes a copy for the empty namespace. ConfigMigrateService makes the
             missing row from that copy at the start, and Derby dates it in 2010, so that DumpChangeConfigWorker never finds it
       - id: configurations-hidden-after-start
-        versions: [2.3.0..]
+        versions: [1.4.1..1.4.4, 2.0.0..2.0.4, 2.3.0..]
         only: [cluster, embedded-storage]
         simulatedIn: []
         effect: A node that starts with many changes in the Raft log may not serve some configurations that its database has.
@@ -1120,7 +1125,7 @@ requirements:
                   data: [configurations]
                   fault: [restart]
                   written: [before, during]
-                  given: [since-2.3, serves-earlier-writes, still-stored]
+                  given: [serves-earlier-writes, still-stored]
                   wrong: [missing]
                   lasts: to-the-end
           - checks: [chaos.read-back]
@@ -1139,13 +1144,14 @@ requirements:
                 where:
                   data: [configurations, gray-releases]
                   fault: [restart]
-                  given: [since-2.3, created-before-start, serves-earlier-writes, still-stored]
+                  given: [created-before-start, serves-earlier-writes, still-stored]
                   read: [get-config, get-tagged, poll]
                   wrong: [missing]
                   nodes: some
                   lasts: to-the-end
         sources:
-          - measured on 2.3.2, 2.5.1, 2.5.5 and 3.0.3
+          - measured on 2.0.4, 2.3.2, 2.5.1, 2.5.5 and 3.0.3
+          - the source of 1.4.1 to 2.2.4, where ConfigCacheService.dump looks for a missing file only since 1.4.5 and 2.1.0
           - the source of 2.3.0 to 3.3.2, where DumpService clears the files of the cache, and ConfigCacheService writes only a changed content
           - the source of 2.5.1, where EmbeddedDumpService does that once there is a leader, and so while each starting node replays its log
       - id: not-found-during-change

@@ -248,7 +248,25 @@ func (e *evaluation) findingsOfNode(p period, expected entry, answers []entry) (
 		found = append(found, finding)
 		isReported[next.Digest] = true
 	}
+
+	endReplaced(found, answers)
 	return found
+}
+
+// endReplaced ends each finding whose answer has given way to another wrong answer that lasts. A gap of seconds must not count as a
+// lasting loss because an outdated value follows it.
+func endReplaced(found []Finding, answers []entry) {
+	lastAnswerOf := func(f Finding) time.Duration {
+		return lastWhen(answers, func(r entry) bool { return r.Digest == f.digest })
+	}
+
+	for i, f := range found {
+		replaces := func(other Finding) bool { return other.IsLasting && lastAnswerOf(other) > lastAnswerOf(f) }
+		if f.IsLasting && slices.ContainsFunc(found, replaces) {
+			found[i].IsLasting = false
+			found[i].Until = lastAnswerOf(f)
+		}
+	}
 }
 
 // sinceWhen returns the time of the first read in the last row of matching reads.
