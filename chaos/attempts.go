@@ -87,7 +87,7 @@ func (r *runner) unlessCrashed(reason string) string {
 // runOnCluster takes a cluster from the pool, and gives it back.
 func (r *runner) runOnCluster(ctx context.Context, name string) error {
 	stopMeasuring := r.measureLateness()
-	l, err := r.clusters.take(ctx, name, r.needsWholeRaftLog())
+	l, err := r.clusters.take(ctx, name, r.prefersNewCluster())
 	if err != nil {
 		r.notPrepared = err
 		r.recordLateness(stopMeasuring())

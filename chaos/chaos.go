@@ -240,6 +240,11 @@ func (o Options) CanRunScenario(s scenario.Scenario) error {
 			return fmt.Errorf("the workload %s needs line %s or later", e, lines[0])
 		}
 	}
+
+	startsClusters := o.StartNew != nil || o.Supply != nil
+	if o.needsWholeRaftLog(s) && !startsClusters {
+		return fmt.Errorf("with the known defect %s, the node may never get its data back; --defects accepts that", snapshotNotSent)
+	}
 	return o.CanRun(s.Steps...)
 }
 

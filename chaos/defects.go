@@ -35,11 +35,18 @@ func (o Options) knownDefects(ctx context.Context) ([]releaseDefects, error) {
 	deployment := requirements.DeploymentOf(ctx, nodes[0])
 	seen := map[string]bool{}
 	var all []releaseDefects
-	for _, version := range o.versions() {
+	now, later := o.versions()
+	for _, version := range slices.Concat(now, later) {
 		defects, err := requirements.DefectsOf(&fixtures.Target{IsRelease: true, Version: version}, deployment)
 		if err != nil {
 			return nil, err
 		}
+
+		// An upgrade only stops the old release, whose starts therefore explain nothing.
+		if len(later) > 0 && !slices.Contains(later, version) && !slices.Contains(later, "") {
+			defects = slices.DeleteFunc(defects, isWrongAfterStart)
+		}
+
 		release := releaseDefects{version: version}
 		for _, d := range defects {
 			if d.Scenario != "" && !seen[d.ID] {
@@ -67,15 +74,25 @@ func imitatedDefects(node *fixtures.Target) ([]releaseDefects, error) {
 	return []releaseDefects{{version: node.Version, defects: imitated}}, nil
 }
 
-// versions returns those that the nodes have now and later. Some may be empty.
-func (o Options) versions() (all []string) {
+// versions returns those that the nodes have now, and those that an upgrade starts. An unknown version is empty.
+func (o Options) versions() (now, later []string) {
 	for _, node := range o.Cluster.Nodes() {
-		all = append(all, node.Version)
+		now = append(now, node.Version)
 	}
 	for _, step := range o.Path {
-		all = append(all, step.Version)
+		later = append(later, step.Version)
 	}
-	return append(all, o.To)
+	if o.To != "" {
+		later = append(later, o.To)
+	}
+	return now, later
+}
+
+// isWrongAfterStart reports whether a defect makes a node that has just started lack data.
+func isWrongAfterStart(d requirements.KnownDefect) bool {
+	return slices.ContainsFunc(d.Chaos, func(s requirements.Symptom) bool {
+		return s.Code == invariant.EmptyAfterStart || s.Code == invariant.HiddenAfterStart
+	})
 }
 
 // onlyShowsDefect reports whether the cluster is known not to recover from a scenario that the user has not named.

@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/fixtures/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -98,6 +99,42 @@ func TestAScenarioThatBreaksAReleaseRunsOnlyOnRequest(t *testing.T) {
 	g.Expect(simulate(t, threeNodes, optional, asRelease("2.5.1")).Timelines).To(BeEmpty())
 	g.Expect(simulate(t, threeNodes, named, asRelease("2.5.1")).Timelines).To(HaveLen(1))
 	g.Expect(simulate(t, threeNodes, optional, asRelease("2.5.2")).Timelines).To(HaveLen(1))
+}
+
+func TestARunningClusterKeepsDataThatItsLeaderCouldNotSendBack(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	g := NewWithT(t)
+	dataLoss := shipped(t, "data-loss")
+
+	g.Expect(simulate(t, threeNodes, dataLoss, asRelease("2.2.0")).Timelines).To(BeEmpty())
+	g.Expect(simulate(t, threeNodes, dataLoss, asRelease("2.2.0"), func(o *chaos.Options) { o.Defects = true }).Timelines).To(HaveLen(1))
+}
+
+func TestTheStartsOfAnOldReleaseExcuseNothingInAnUpgrade(t *testing.T) {
+	t.Parallel()
+
+	for name, row := range map[string]struct {
+		path      []cluster.UpgradeStep
+		isExcused bool
+	}{
+		"no upgrade": {nil, true},
+		"an upgrade": {[]cluster.UpgradeStep{{Version: "2.5.1"}}, false},
+		"a rollback": {[]cluster.UpgradeStep{{Version: "2.5.1"}, {Version: "2.1.2"}}, true},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			g := NewWithT(t)
+			c, err := inprocess.Start(t.Context(), threeNodes)
+			g.Expect(err).To(Succeed())
+			defer c.Close()
+
+			ids, err := chaos.Options{Cluster: official{c, "2.1.2"}, Path: row.path}.IDsOfKnownDefects(t.Context())
+
+			g.Expect(err).To(Succeed())
+			g.Expect(ids).To(ContainElement("switches-not-loaded"), name)
+			g.Expect(slices.Contains(ids, "grpc-instances-late-after-start")).To(Equal(row.isExcused), name)
+		})
+	}
 }
 
 func TestTheCatalogueNamesOnlyWhatExists(t *testing.T) {

@@ -16,8 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// After these known defects, a node is wrong in nearly all its data. A rule that excused that would hide any other loss, so a run
-// avoids them.
+// These known defects make nearly all data of a node wrong. A rule that excused them would hide any other loss, so a run avoids them.
 const (
 	snapshotNotWritten = "snapshot-not-written"
 	snapshotNotSent    = "snapshot-not-sent"
@@ -154,10 +153,15 @@ func (r *runner) obstacleToSnapshots() string {
 	return ""
 }
 
-// needsWholeRaftLog reports whether a node of the scenario loses its data, and can get that data back only from the Raft log.
-// The snapshots of earlier scenarios have truncated that log.
-func (r *runner) needsWholeRaftLog() bool {
-	return r.avoids(snapshotNotSent) && scenario.Has(r.scenario.Steps, cluster.Erase)
+// needsWholeRaftLog reports whether a node of a scenario loses its data, and can get that data back only from the Raft log.
+// Only a new cluster is known to have the whole log, because snapshots truncate it.
+func (o Options) needsWholeRaftLog(s scenario.Scenario) bool {
+	return o.avoids(snapshotNotSent) && scenario.Has(s.Steps, cluster.Erase)
+}
+
+// prefersNewCluster reports whether an earlier snapshot could spoil the scenario. Nacos writes its first one after 15 minutes or more.
+func (r *runner) prefersNewCluster() bool {
+	return r.needsWholeRaftLog(r.scenario) || r.avoids(snapshotNotWritten)
 }
 
 // leaveOutHarmfulSnapshot returns the further workloads of the scenario that may run. The workload with a snapshot is left out on the

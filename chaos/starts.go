@@ -161,7 +161,7 @@ func (r *runner) restartAfterMissedElections(ctx context.Context, f *history.Fau
 		mayRestart := len(missed) < launch.MostRestarts && !isUpgrade(r.scenario) && !slices.Contains(r.hindered, node)
 		if launch.HasMissedElection(status) && mayRestart {
 			f.MissedElection = append(f.MissedElection, node)
-			r.startAgain(ctx, node, fmt.Sprintf("Node %d ended in its start, because it knew no leader of Raft yet, and was started again.", node))
+			r.startAgain(ctx, node, fmt.Sprintf("Node %d ended in its start, because Raft could not answer its first query, and was started again.", node))
 			status = ""
 		}
 		ends = append(ends, status)

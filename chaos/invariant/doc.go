@@ -18,7 +18,7 @@
 //     that hangs and any cluster with an external database.
 //   - [LostWakeupInStart], for start-ends-in-lost-wakeup: two thread dumps show a node that has a leader, and does not load its
 //     configurations. It shares the two further starts with a deadlock.
-//   - [NoLeaderInStart], for start-ends-without-leader: a node ends because its first query finds no leader. With --dist, it gets up to two
+//   - [NoLeaderInStart], for start-ends-without-leader: a node ends because Raft cannot answer its first query. With --dist, it gets up to two
 //     further starts. A third such end still fails, and so do any other end and any cluster with an external database.
 //   - [EmptyAfterStart], for grpc-instances-late-after-start, and for large-snapshot-not-loaded in the scenario large-snapshot: a node
 //     that has just started lists no instance of a service. An empty list still fails at a node that kept running, or after the time

@@ -342,9 +342,11 @@ func TestEachDetailOfTheCauseOfAFindingCounts(t *testing.T) {
 			still: edits{
 				writtenAt(10), withEarlierLoss(2), withEarlierLoss(36),
 				together(on1x, afterWrites("update-metadata")), together(onLine20, writtenAt(85)),
+				together(inHistory(faultOn(0)), onLine20),
 			},
 			not: edits{
-				writtenAt(9), writtenAt(56), together(onLine20, writtenAt(86)), inHistory(faultOn(0, 1)), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)),
+				writtenAt(9), writtenAt(56), together(onLine20, writtenAt(86)), together(inHistory(faultOn(1)), onLine20),
+				inHistory(faultOn(0, 1)), inHistory(faultOn(0, 1, 2), fault(cluster.Pause)),
 				anyItem, afterWrites("update"), together(withCode(readback.Differs), inEntries), withEarlierLoss(3),
 			},
 		},

@@ -92,7 +92,7 @@ var vocabulary = []struct{ key, words, meaning string }{
 	{"given", "may-expire, created-again", "the service may be empty; it was deleted, or may have expired"},
 	{"given", "created-before-start", "the first write of the item came before the restarted nodes answered again"},
 	{"given", "created-around-downtime", "around-downtime, for the first write of the item"},
-	{"given", "written-at-load", "the write came within 35 s after all nodes had started (65 s on 2.0 and 2.1), and its node has lost no write of another moment"},
+	{"given", "written-at-load", "the write came within 35 s after all nodes had started (on 2.0 and 2.1: 65 s after the start of its node), and its node has lost no write of another moment"},
 	{"given", "only-in-entries", "all differences are in entries of lists, such as the clusters of a service"},
 	{"given", "near-change, over-v3", "the read came within a minute of a change; it was a read of a configuration over v3"},
 	{"given", "without-checks, instance-listed", "the instance has no health checks; the list has the instance, but not its update"},

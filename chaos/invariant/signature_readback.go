@@ -144,7 +144,7 @@ func (e examination) givenOfFinding(f readback.Finding) []string {
 	})
 }
 
-// isWrittenAtLoad reports whether a write came soon after the start of all nodes, and its node has lost no write of another moment.
+// isWrittenAtLoad reports whether a write came while its node could still load late, and its node has lost no write of another moment.
 // A node loads the data once, and that undoes only the writes of about one second.
 func (e examination) isWrittenAtLoad(fault history.Fault, f readback.Finding) bool {
 	loadTime := e.LoadRetry + 5*time.Second // the node serves meanwhile
@@ -155,6 +155,7 @@ func (e examination) isWrittenAtLoad(fault history.Fault, f readback.Finding) bo
 	}
 
 	written := f.WrittenAt - e.Offset
-	isSoonAfterStart := fault.Kind.EndsNodes() && len(fault.Nodes) == e.Nodes && fault.Start <= written && written <= fault.End+loadTime
+	loadsLate := len(fault.Nodes) == e.Nodes || (e.line == "2.0" && fault.Has(f.Writer)) // on that line, the first attempt always fails
+	isSoonAfterStart := fault.Kind.EndsNodes() && loadsLate && fault.Start <= written && written <= fault.End+loadTime
 	return isSoonAfterStart && !slices.ContainsFunc(e.findings, isAtOtherMoment)
 }

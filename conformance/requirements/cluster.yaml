@@ -35,7 +35,7 @@ requirements:
         simulatedIn: []
         effect: >-
           Hundreds of new services can stop Raft for good on a busy cluster, because followers take a read in the log for a write.
-          So can a partition of the network.
+          A partition of the network can stop Raft in the same way.
         workaround: Keep the load low until all nodes have 2.1 or later. nacos-tck doctor names the stopped group, and its repair.
         sources: [measured on 2.0.4; ProtoMessageUtil.parse tells reads from writes since 1.4.4 and 2.1.0]
 
@@ -148,7 +148,7 @@ requirements:
         simulatedIn: []
         effect: >-
           A cluster acknowledges a new value of a switch, such as pushVersion, and stores it. No node applies that value.
-          Before 2.2.0, this needs a slow start of the node.
+          Before 2.2.0, that happens only at a node that has started slowly.
         scenario: steady
         chaos:
           - checks: [chaos.read-back]
@@ -161,7 +161,7 @@ requirements:
         workaround: Send the switch to each node with debug=true, or start the nodes with nacos.naming.use-new-raft.first=true.
         sources:
           - measured on 2.1.2 and 2.3.2
-          - the source of 2.1.0 to 2.1.2, where ClusterVersionJudgement notifies only the observers of its first 5 s
+          - the source of 2.1.0 to 2.1.2, where ClusterVersionJudgement notifies only observers that register within 5 s
           - the source of 2.2.0 to 2.4.0, where PersistentServiceProcessor.afterConstruct subscribes to changes only with that property
       - id: empty-service-expires-early
         versions: [2.0..2.3.1]
@@ -196,6 +196,7 @@ requirements:
                 where:
                   data: [persistent-instances, ephemeral-instances]
                   writes: [create-service|update-service|update-cluster, register|register-persistent]
+                  lastWrite: [register, register-persistent]
                   given: [created-again, was-right]
                   wrong: [missing]
                   nodes: all
@@ -560,7 +561,7 @@ requirements:
                   lastWrite: [delete-tagged]
                   wrong: [not-shown]
                   lasts: to-the-end
-              # The answer of the writer becomes the expected answer, although it still has the release.
+              # The answer of the writer becomes the expected answer, although the writer still serves the release.
               - code: tag-still-served
                 where:
                   lastWrite: [delete-tagged]
@@ -630,8 +631,8 @@ requirements:
         only: [cluster]
         simulatedIn: []
         effect: >-
-          A node that starts before all others loads their ephemeral instances 30 s later, or 60 s on 2.0 and 2.1. That undoes the
-          changes of instances which the node has acknowledged in the second before.
+          A node that starts before all others loads their ephemeral instances 30 s later. On 2.0 and 2.1, each starting node does so,
+          after 60 s. That load undoes the changes of instances which the node has acknowledged in the second before.
         scenario: kill-all
         chaos:
           - checks: [chaos.read-back]
@@ -1034,7 +1035,7 @@ requirements:
         simulatedIn: []
         effect: >-
           A Raft snapshot with a persistent instance fails, and stops the Raft group of those instances. Each node writes a snapshot
-          every 30 minutes. A chaos run asks for one only with --defects.
+          every 30 minutes. The default chaos scenarios ask for one only with --defects.
         scenario: restart
         sources: [alibaba/nacos#8931, "nacos 21b624e302; measured on 2.5.1 without that commit"]
       - id: snapshot-not-sent
@@ -1044,7 +1045,8 @@ requirements:
         simulatedIn: []
         effect: >-
           The leader cannot send a Raft snapshot, because a class of Netty is missing. So a node that has lost its data, or has been away
-          for two snapshots, never catches up, and keeps serving its old data. A chaos run causes that only with --defects.
+          for two snapshots, never catches up, and keeps serving its old data.
+          The default chaos scenarios cause that only with --defects.
         scenario: pause
         sources: [measured on 2.1.2, sofastack/sofa-jraft#952, "the source of 2.1.1 to 2.2.0, which has JRaft 1.3.8 without Netty"]
       - id: notifications-end-with-node
@@ -1103,7 +1105,7 @@ requirements:
             the source of 3.0.0 to 3.2.4, where a publication first writes a copy for the empty namespace. ConfigMigrateService makes the
             missing row from that copy at the start, and Derby dates it in 2010, so that DumpChangeConfigWorker never finds it
       - id: configurations-hidden-after-start
-        versions: [1.4.1..1.4.4, 2.0.0..2.0.4, 2.3.0..]
+        versions: [1.4.1..1.4.2, 2.0.0..2.0.4, 2.3.0..]
         only: [cluster, embedded-storage]
         simulatedIn: []
         effect: A node that starts with many changes in the Raft log may not serve some configurations that its database has.
@@ -1151,7 +1153,7 @@ requirements:
                   lasts: to-the-end
         sources:
           - measured on 2.0.4, 2.3.2, 2.5.1, 2.5.5 and 3.0.3
-          - the source of 1.4.1 to 2.2.4, where ConfigCacheService.dump looks for a missing file only since 1.4.5 and 2.1.0
+          - the source of 1.4.1 to 2.2.4, where ConfigCacheService.dump looks for a missing file only since 1.4.3 and 2.1.0
           - the source of 2.3.0 to 3.3.2, where DumpService clears the files of the cache, and ConfigCacheService writes only a changed content
           - the source of 2.5.1, where EmbeddedDumpService does that once there is a leader, and so while each starting node replays its log
       - id: not-found-during-change

@@ -249,22 +249,35 @@ func (e *evaluation) findingsOfNode(p period, expected entry, answers []entry) (
 		isReported[next.Digest] = true
 	}
 
-	endReplaced(found, answers)
+	e.markLasting(p, found, answers, isWrong)
 	return found
 }
 
-// endReplaced ends each finding whose answer has given way to another wrong answer that lasts. A gap of seconds must not count as a
-// lasting loss because an outdated value follows it.
-func endReplaced(found []Finding, answers []entry) {
-	lastAnswerOf := func(f Finding) time.Duration {
-		return lastWhen(answers, func(r entry) bool { return r.Digest == f.digest })
+// markLasting gives a lasting finding to the wrong answer with which a node ends, and ends the findings of the answers before it.
+// A gap of seconds is no lasting loss because an outdated value follows it. Only an answer that comes twice in a row ends another.
+func (e *evaluation) markLasting(p period, found []Finding, answers []entry, isWrong func(entry) bool) {
+	repeated := len(answers) - 1
+	for repeated > 0 && isWrong(answers[repeated]) && answers[repeated].Digest != answers[repeated-1].Digest {
+		repeated--
+	}
+	if repeated <= 0 {
+		return
+	}
+
+	final := answers[repeated]
+	isFinal := func(f Finding) bool { return f.digest == final.Digest }
+	if !e.isDue(p, final) || !slices.ContainsFunc(found, isFinal) {
+		return
 	}
 
 	for i, f := range found {
-		replaces := func(other Finding) bool { return other.IsLasting && lastAnswerOf(other) > lastAnswerOf(f) }
-		if f.IsLasting && slices.ContainsFunc(found, replaces) {
+		last := lastWhen(answers, func(r entry) bool { return r.Digest == f.digest })
+		switch {
+		case isFinal(f):
+			found[i].IsLasting = true
+		case last < final.event.Sent:
 			found[i].IsLasting = false
-			found[i].Until = lastAnswerOf(f)
+			found[i].Until = last
 		}
 	}
 }

@@ -173,10 +173,11 @@ func TestOnlyTheLastOfSeveralWrongAnswersLasts(t *testing.T) {
 	for answers, expected := range map[string]string{
 		"20=refused 21=refused 30=old 31=old":                      "refused until 21s, old lasts",
 		"20=old 21=old 30=refused 31=refused":                      "old until 21s, refused lasts",
-		"20=refused 21=refused 30=old 31=old 40=refused":           "refused lasts, old until 31s",
+		"20=refused 21=refused 30=old 31=old 40=refused":           "refused lasts, old lasts",
 		"20=refused 21=refused 30=old":                             "refused lasts",
 		"20=refused 21=refused 30=old 31=old 40=new":               "refused until 31s, old until 31s",
-		"20=old 21=old 25=new 30=refused 31=refused 40=old 41=old": "old until 41s, refused lasts",
+		"20=old 21=old 25=new 30=refused 31=refused 40=old 41=old": "old lasts, refused until 31s",
+		"20=old 21=old 25=new 40=old 41=old":                       "old lasts",
 	} {
 		var found []string
 		for _, f := range (written{answers: [3]string{"20=new 90=new", answers, "20=new 90=new"}}).evaluate(t, withoutFaults).Findings {
