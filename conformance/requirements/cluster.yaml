@@ -993,12 +993,12 @@ requirements:
           - measured on 2.3.2, whose logs show the failed comparisons
           - the source of 2.2.3 to 3.3.2, where DerbyLoadEvent renews no cache, and DumpChangeConfigWorker fails if a configuration is deleted meanwhile
       - id: gray-releases-not-loaded
-        versions: [2.0..2.4.3]
+        versions: [2.0..2.4.3, 3.0.0..3.1.2]
         only: [cluster, embedded-storage]
         simulatedIn: []
         effect: >-
           With embedded storage, a node that catches up by a Raft snapshot does not serve the changes of betas and of releases for a tag
-          that it has missed, for up to 6 hours.
+          that it has missed, for up to 6 hours. In Nacos 3, that happens once any gray release has been deleted.
         scenario: pause
         chaos:
           - checks: [chaos.read-back]
@@ -1013,7 +1013,10 @@ requirements:
                   wrong: [missing, extra, values]
                   lasts: to-the-end
         workaround: Restart that node.
-        sources: [measured on 2.3.2, "the source of 2.2.3 to 2.4.3, where DumpService loads them only every 6 hours; 2.5.0 adds DumpChangeGrayConfigWorker"]
+        sources:
+          - measured on 2.3.2 and 3.1.2
+          - the source of 2.2.3 to 2.4.3, where DumpService loads them only every 6 hours; 2.5.0 adds DumpChangeGrayConfigWorker
+          - the source of 3.0.0 to 3.1.2, where that worker passes null to checkDeletedConfigGrayMigrateState in each later attempt
       - id: start-ends-without-leader
         versions: [2.0..2.2, 3.0..]
         only: [cluster, embedded-storage]
