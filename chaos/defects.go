@@ -42,9 +42,13 @@ func (o Options) knownDefects(ctx context.Context) ([]releaseDefects, error) {
 			return nil, err
 		}
 
-		// An upgrade only stops the old release, whose starts therefore explain nothing.
-		if len(later) > 0 && !slices.Contains(later, version) && !slices.Contains(later, "") {
-			defects = slices.DeleteFunc(defects, isWrongAfterStart)
+		// An upgrade starts no node of the old release, so the defects of its starts excuse nothing. If the new release is not known,
+		// it is presumed to have those that no release has fixed.
+		if len(later) > 0 && !slices.Contains(later, version) {
+			defects = slices.DeleteFunc(defects, func(d requirements.KnownDefect) bool {
+				isPresumed := slices.Contains(later, "") && d.Fixed == ""
+				return isWrongAfterStart(d) && !isPresumed
+			})
 		}
 
 		release := releaseDefects{version: version}
@@ -82,7 +86,7 @@ func (o Options) versions() (now, later []string) {
 	for _, step := range o.Path {
 		later = append(later, step.Version)
 	}
-	if o.To != "" {
+	if o.Upgrade != nil || o.To != "" {
 		later = append(later, o.To)
 	}
 	return now, later

@@ -1,6 +1,7 @@
 package chaos_test
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"testing"
@@ -134,6 +135,26 @@ func TestTheStartsOfAnOldReleaseExcuseNothingInAnUpgrade(t *testing.T) {
 			g.Expect(err).To(Succeed())
 			g.Expect(ids).To(ContainElement("switches-not-loaded"), name)
 			g.Expect(slices.Contains(ids, "grpc-instances-late-after-start")).To(Equal(row.isExcused), name)
+		})
+	}
+}
+
+func TestAnUnknownNewReleaseIsExcusedOnlyForStartsThatNobodyHasFixed(t *testing.T) {
+	t.Parallel()
+
+	for version, isExcused := range map[string]bool{"2.0.4": false, "2.5.1": true} {
+		synctest.Test(t, func(t *testing.T) {
+			g := NewWithT(t)
+			c, err := inprocess.Start(t.Context(), threeNodes)
+			g.Expect(err).To(Succeed())
+			defer c.Close()
+
+			o := chaos.Options{Cluster: official{c, version}, Upgrade: func(context.Context, func(int) bool) error { return nil }}
+			ids, err := o.IDsOfKnownDefects(t.Context())
+
+			g.Expect(err).To(Succeed())
+			g.Expect(ids).NotTo(ContainElement("grpc-instances-late-after-start"), version)
+			g.Expect(slices.Contains(ids, "configurations-hidden-after-start")).To(Equal(isExcused), version)
 		})
 	}
 }
