@@ -144,8 +144,8 @@ func (e examination) givenOfFinding(f readback.Finding) []string {
 	})
 }
 
-// isWrittenAtLoad reports whether a write came while its node could still load late, and its node has lost no write of another moment.
-// A node loads the data once, and that undoes only the writes of about one second.
+// isWrittenAtLoad reports whether a write may have met the late load of ephemeral instances at its node. A node loads them once,
+// which undoes only the writes of about one second. So the node must have lost no write of another moment.
 func (e examination) isWrittenAtLoad(fault history.Fault, f readback.Finding) bool {
 	loadTime := e.LoadRetry + 5*time.Second // the node serves meanwhile
 

@@ -253,8 +253,8 @@ func (e *evaluation) findingsOfNode(p period, expected entry, answers []entry) (
 	return found
 }
 
-// markLasting gives a lasting finding to the wrong answer with which a node ends, and ends the findings of the answers before it.
-// A gap of seconds is no lasting loss because an outdated value follows it. Only an answer that comes twice in a row ends another.
+// markLasting marks the last wrong answer that a node has repeated as lasting, and the wrong answers before it as temporary.
+// Otherwise a gap of seconds would count as a lasting loss whenever an outdated value follows it.
 func (e *evaluation) markLasting(p period, found []Finding, answers []entry, isWrong func(entry) bool) {
 	repeated := len(answers) - 1
 	for repeated > 0 && isWrong(answers[repeated]) && answers[repeated].Digest != answers[repeated-1].Digest {
