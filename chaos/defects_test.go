@@ -81,6 +81,14 @@ func TestOnlyTheKnownDefectsOfAReleaseAreExcused(t *testing.T) {
 	}
 }
 
+func TestAPassedRunNamesTheIDsOfTheDefectsThatItHasMet(t *testing.T) {
+	t.Parallel()
+	run := simulate(t, threeNodes, shipped(t, "any-node"), asRelease("2.5.1"), func(o *chaos.Options) { o.Tiers = nil })
+
+	isShort := MatchRegexp(`^Known defects have occurred, and do not fail the run: ([a-z0-9-]+, )*only-v1-forwarded(, [a-z0-9-]+)*\.$`)
+	NewWithT(t).Expect(run.Statements).To(ContainElement(HaveField("ShortText", isShort)))
+}
+
 func TestAReleaseFailsForAnotherViolationOfAnExcusedInvariant(t *testing.T) {
 	t.Parallel()
 	servers := threeNodes

@@ -5,12 +5,14 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/internal/timeline"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/decision"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/operations/readback"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -131,7 +133,23 @@ func knownFailuresMet(run *reports.Run, expectations []reports.Expectation) []re
 		}
 		s.Details = append(s.Details, where+": "+reason)
 	}
+
+	if ids := idsOfDefects(reasons, expectations); len(ids) > 0 {
+		s.ShortText = s.Text + " " + strings.Join(ids, ", ") + "."
+	}
 	return []reports.Statement{s}
+}
+
+// idsOfDefects returns nil unless each reason is that of a defect in the catalogue. The entries of a user's file have no ids.
+func idsOfDefects(reasons []string, expectations []reports.Expectation) (ids []string) {
+	for _, reason := range reasons {
+		at := slices.IndexFunc(expectations, func(e reports.Expectation) bool { return e.Reason == reason && e.Defect != "" })
+		if at < 0 {
+			return nil
+		}
+		ids = append(ids, expectations[at].Defect)
+	}
+	return lists.Unique(ids)
 }
 
 func eventsOf(log *reports.Log, timeline string) (events []reports.Event) {

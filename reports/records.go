@@ -264,6 +264,8 @@ type Expectation struct {
 	// MayPass is true for a known defect of a release, which need not show in every run, and for a check that is newer than the
 	// expectations file.
 	MayPass bool `json:"mayPass,omitempty"`
+	// Defect is the id of that known defect. Logs up to release 0.9.0 lack it.
+	Defect string `json:"defect,omitempty"`
 	// Code limits an expectation with MayPass to the failures with this reason code.
 	Code string `json:"code,omitempty"`
 	// Symptom limits the expectation to one symptom. Each symptom of a check then needs an expectation.

@@ -65,3 +65,26 @@ func TestListOfDefects(t *testing.T) {
 		}
 	}
 }
+
+func TestADefectOfChaosRunsIsListedWithItsScenario(t *testing.T) {
+	t.Parallel()
+
+	var defects []struct{ ID, Command string }
+	if err := json.Unmarshal([]byte(run(t, "list", "defects", "--json").stdout), &defects); err != nil {
+		t.Fatal(err)
+	}
+	commands := map[string]string{}
+	for _, d := range defects {
+		commands[d.ID] = d.Command
+	}
+
+	for id, expected := range map[string]string{
+		"service-deleted-after-return": "nacos-tck chaos run kill-all --dist nacos.zip --defects",
+		"tag-not-copied":               "nacos-tck chaos run steady --dist nacos.zip --defects --mysql start",
+		"gaps-at-handover":             "nacos-tck chaos run partition --dist nacos.zip --defects --tier core,complete,strict",
+	} {
+		if commands[id] != expected {
+			t.Errorf("%s: expected %q, found %q", id, expected, commands[id])
+		}
+	}
+}

@@ -44,7 +44,7 @@ func (d KnownDefect) Excuse(version, check string) reports.Expectation {
 	if d.PresumedFixed {
 		reason = fmt.Sprintf("Nacos %s seems to still have the defect %s: %s %s", version, d.ID, d.Effect, d.Remedy())
 	}
-	return reports.Expectation{Check: check, Verdict: reports.Fail, Reason: reason, MayPass: true, Unconfirmed: d.PresumedFixed}
+	return reports.Expectation{Check: check, Verdict: reports.Fail, Reason: reason, MayPass: true, Defect: d.ID, Unconfirmed: d.PresumedFixed}
 }
 
 // DefectStatements returns the statement that names the defects of the server that reports the version, none without defects.

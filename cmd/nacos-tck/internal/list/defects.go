@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -72,6 +73,8 @@ func Defects(o Options, out io.Writer) error {
 		switch {
 		case len(d.Fails) > 0:
 			fmt.Fprintf(out, "  Fails: %s\n\n", d.Command)
+		case strings.HasPrefix(d.Command, chaosCommand):
+			fmt.Fprintf(out, "  Can fail: %s\n\n", d.Command)
 		case d.Command != "":
 			fmt.Fprintf(out, "  Allowed by its requirement: %s\n\n", d.Command)
 		default:
@@ -83,6 +86,10 @@ func Defects(o Options, out io.Writer) error {
 
 // reproduction returns the command that shows a defect, or the reason why there is none.
 func reproduction(r requirements.Requirement, d requirements.Defect, checks map[string]reports.PlannedCheck) (command, untested string) {
+	if len(d.Checks) == 0 && d.Scenario != "" {
+		return reproductionInChaos(d), ""
+	}
+
 	selection, shown := r.ID, r.Checks
 	if len(d.Checks) > 0 {
 		shown = d.Checks
@@ -115,6 +122,25 @@ func reproduction(r requirements.Requirement, d requirements.Defect, checks map[
 		words = append(words, "--destructive")
 	}
 	return strings.Join(words, " "), ""
+}
+
+const chaosCommand = "nacos-tck chaos run"
+
+// reproductionInChaos returns the command for a defect that no conformance check shows.
+func reproductionInChaos(d requirements.Defect) string {
+	words := []string{chaosCommand, d.Scenario, "--dist nacos.zip --defects"}
+
+	if slices.Contains(d.Only, requirements.ExternalStorage) || slices.Contains(d.Only, requirements.MySQL) {
+		words = append(words, "--mysql start")
+	}
+
+	showsDefect := func(i invariant.Invariant) bool {
+		return slices.ContainsFunc(d.Chaos, func(s requirements.Symptom) bool { return s.Invariant == i.Name })
+	}
+	if slices.ContainsFunc(invariant.All(), func(i invariant.Invariant) bool { return i.Tier == "strict" && showsDefect(i) }) {
+		words = append(words, "--tier core,complete,strict")
+	}
+	return strings.Join(words, " ")
 }
 
 // lineWithValue returns a line that the requirement applies to: the next one after own, or else an earlier one. A server with the
