@@ -7,9 +7,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/decision"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/lists"
 	"github.com/nacos-tck/nacos-tck/operations/readback"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -54,6 +56,21 @@ func bestSighting(sightings []reports.Sighting) reports.Sighting {
 	})
 }
 
+// inLongEnoughScenarios leaves out the sightings that need an older instance than their scenario plans for, unless there are no others.
+// A short scenario shows such a gap only if slow starts have made it last longer, so a second run of it would pass.
+func inLongEnoughScenarios(sightings []reports.Sighting, scenarios []scenario.Scenario) []reports.Sighting {
+	expiry := invariant.LimitsOf(fixtures.DefaultLine).CopyExpiry
+
+	kept := lists.Filter(sightings, func(s reports.Sighting) bool {
+		found, _ := named(scenarios, s.Scenario)
+		return !s.Violation.Signature.Given.Has(invariant.AtCopyExpiry) || Options{}.Length(found) >= expiry
+	})
+	if len(kept) == 0 {
+		return sightings
+	}
+	return kept
+}
+
 // copiesOf returns false for a finding that no item of the read-back shows.
 func copiesOf(finding reports.Problem, number int, scenarios []scenario.Scenario) (_ copied, exists bool) {
 	withItem := lists.Filter(finding.Sightings, func(s reports.Sighting) bool { return s.Violation.Recipe != reports.Recipe{} })
@@ -62,7 +79,8 @@ func copiesOf(finding reports.Problem, number int, scenarios []scenario.Scenario
 	}
 
 	// The sightings begin with the worst kind.
-	original := bestSighting(lists.Filter(withItem, func(s reports.Sighting) bool { return s.Kind() == withItem[0].Kind() }))
+	worst := lists.Filter(withItem, func(s reports.Sighting) bool { return s.Kind() == withItem[0].Kind() })
+	original := bestSighting(inLongEnoughScenarios(worst, scenarios))
 	whole, exists := named(scenarios, original.Scenario)
 	if !exists {
 		return copied{}, false
@@ -274,7 +292,7 @@ func Reproductions(run *reports.Run, scenarios []scenario.Scenario) (all []Repro
 
 		name := finding.Checks[0].Area
 		if len(finding.Sightings) > 0 {
-			name = bestSighting(finding.Sightings).Scenario
+			name = bestSighting(inLongEnoughScenarios(finding.Sightings, scenarios)).Scenario
 		}
 		found, exists := named(scenarios, name)
 		if !exists {

@@ -160,3 +160,28 @@ func TestALossIsRareOnlyIfItIsOfAKnownKindAndDoesNotComeAgain(t *testing.T) {
 		})
 	}
 }
+
+func TestAGapAfterThreeMinutesIsSavedWithAScenarioThatLastsSoLong(t *testing.T) {
+	scenarios := []scenario.Scenario{shipped(t, "restart"), shipped(t, "long-outage")}
+
+	saved := func(given reports.Words, failed ...string) string {
+		gap := reports.Violation{Signature: reports.Signature{
+			Data: "ephemeral-instances", Fault: "any", Given: given, Wrong: reports.WrongMissing, Nodes: reports.OneNode, Lasts: reports.AWhile,
+		}}
+		symptoms := []reports.Symptom{{Code: "missing", Details: &reports.SymptomDetails{Violations: []reports.Violation{gap}}}}
+
+		run := &reports.Run{Kind: reports.ChaosRun}
+		for _, name := range failed {
+			run.Checks = append(run.Checks, reports.CheckResult{
+				ID: "chaos.live-instances." + name, Requirement: "chaos.live-instances", Area: name, Verdict: reports.Fail,
+				Symptoms: symptoms, UnexcusedSymptoms: symptoms, Expectation: reports.Standing{Status: reports.Unexpected},
+			})
+		}
+		return chaos.Reproductions(run, scenarios)[0].Scenarios[0].Name
+	}
+
+	g := NewWithT(t)
+	g.Expect(saved("at-copy-expiry,was-right", "restart", "long-outage")).To(Equal("long-outage"))
+	g.Expect(saved("at-copy-expiry,was-right", "restart")).To(Equal("restart"))
+	g.Expect(saved("was-right", "restart", "long-outage")).To(Equal("restart"))
+}

@@ -106,6 +106,9 @@ func isAroundDowntime(f history.Fault, at time.Duration) bool {
 	return f.Start-time.Second <= at && at <= f.End+switchTime
 }
 
+// AtCopyExpiry is the word of a signature for a short gap of an instance that is at least three minutes old.
+const AtCopyExpiry = "at-copy-expiry"
+
 // isAtCopyExpiry takes the age of an instance at the start of a gap, and the length of that gap. A node drops its copy of a client three
 // minutes after the last renewal, and gets it back when the nodes next compare their copies.
 func isAtCopyExpiry(age, length time.Duration) bool {

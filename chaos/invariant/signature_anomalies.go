@@ -133,7 +133,7 @@ func (e examination) givenOfAnomaly(a history.Anomaly) []string {
 		"other-nodes-right":   len(otherRightNodes) > 0 && len(otherRightNodes) == e.Nodes-1,
 		"not-written-here":    !hasWrite(func(w history.Entry) bool { return w.Node == read.Node }),
 		"near-change":         hasWrite(func(w history.Entry) bool { return w.Start <= read.End && read.Start <= w.End+loadTime }),
-		"at-copy-expiry":      read.Write != nil && isAtCopyExpiry(read.Start-read.Write.Start, a.Length()),
+		AtCopyExpiry:          read.Write != nil && isAtCopyExpiry(read.Start-read.Write.Start, a.Length()),
 		StillStored:           read.Kind == history.Configurations && !slices.Contains(e.NotStored, history.NotStored{Node: read.Node, Key: a.Key}),
 		"write-failed":        read.Write != nil && read.Write.Outcome != history.OK,
 		"without-checks":      read.Write != nil && read.Write.Value == history.Unchecked,

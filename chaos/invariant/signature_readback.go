@@ -139,7 +139,7 @@ func (e examination) givenOfFinding(f readback.Finding) []string {
 		"may-expire":      f.MayExpire,
 		"created-again":   f.MayBeCreatedAgain || slices.Contains(f.Item.Writes, "delete-service"),
 		"new-connection":  f.Item.HasNewConnection,
-		"at-copy-expiry":  f.Item.IsEphemeral && isAtCopyExpiry(f.From-f.CreatedAt, f.Until-f.From),
+		AtCopyExpiry:      f.Item.IsEphemeral && isAtCopyExpiry(f.From-f.CreatedAt, f.Until-f.From),
 		"only-in-entries": len(f.Differences) > 0 && !slices.ContainsFunc(f.Differences, isOutsideEntries),
 	})
 }

@@ -32,6 +32,9 @@ type defect struct {
 	// Command shows the defect on such a server, or Untested is the reason why none does.
 	Command  string `json:"command,omitempty"`
 	Untested string `json:"untested,omitempty"`
+
+	// isOfChaos is true if only chaos runs show the defect.
+	isOfChaos bool
 }
 
 // Defects lists the defects of all releases, or of the line or release that the user has named.
@@ -57,9 +60,13 @@ func Defects(o Options, out io.Writer) error {
 				}
 				entry := defect{
 					ID: d.ID, Versions: d.Versions, Releases: d.Releases(), Effect: d.Effect, Requirement: r.ID, Fails: d.Checks, Sources: d.Sources,
-					Remedy: r.Remedy(d), Workaround: d.Workaround,
+					Remedy: r.Remedy(d), Workaround: d.Workaround, isOfChaos: len(d.Checks) == 0 && d.Scenario != "",
 				}
-				entry.Command, entry.Untested = reproduction(r, d, checks)
+				if entry.isOfChaos {
+					entry.Command = reproductionInChaos(d)
+				} else {
+					entry.Command, entry.Untested = reproduction(r, d, checks)
+				}
 				all = append(all, entry)
 			}
 		}
@@ -73,7 +80,7 @@ func Defects(o Options, out io.Writer) error {
 		switch {
 		case len(d.Fails) > 0:
 			fmt.Fprintf(out, "  Fails: %s\n\n", d.Command)
-		case strings.HasPrefix(d.Command, chaosCommand):
+		case d.isOfChaos:
 			fmt.Fprintf(out, "  Can fail: %s\n\n", d.Command)
 		case d.Command != "":
 			fmt.Fprintf(out, "  Allowed by its requirement: %s\n\n", d.Command)
@@ -84,12 +91,8 @@ func Defects(o Options, out io.Writer) error {
 	return nil
 }
 
-// reproduction returns the command that shows a defect, or the reason why there is none.
+// reproduction returns the conformance command that shows a defect, or the reason why there is none.
 func reproduction(r requirements.Requirement, d requirements.Defect, checks map[string]reports.PlannedCheck) (command, untested string) {
-	if len(d.Checks) == 0 && d.Scenario != "" {
-		return reproductionInChaos(d), ""
-	}
-
 	selection, shown := r.ID, r.Checks
 	if len(d.Checks) > 0 {
 		shown = d.Checks
@@ -124,11 +127,9 @@ func reproduction(r requirements.Requirement, d requirements.Defect, checks map[
 	return strings.Join(words, " "), ""
 }
 
-const chaosCommand = "nacos-tck chaos run"
-
 // reproductionInChaos returns the command for a defect that no conformance check shows.
 func reproductionInChaos(d requirements.Defect) string {
-	words := []string{chaosCommand, d.Scenario, "--dist nacos.zip --defects"}
+	words := []string{"nacos-tck chaos run", d.Scenario, "--dist nacos.zip --defects"}
 
 	if slices.Contains(d.Only, requirements.ExternalStorage) || slices.Contains(d.Only, requirements.MySQL) {
 		words = append(words, "--mysql start")
