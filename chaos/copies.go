@@ -56,8 +56,9 @@ func bestSighting(sightings []reports.Sighting) reports.Sighting {
 	})
 }
 
-// inLongEnoughScenarios leaves out the sightings that need an older instance than their scenario plans for, unless there are no others.
-// A short scenario shows such a gap only if slow starts have made it last longer, so a second run of it would pass.
+// inLongEnoughScenarios leaves out the gaps that come three minutes after a registration, if their scenario is planned to be shorter.
+// Such a scenario has shown the gap only because slow starts have delayed it, and can pass on a faster machine. If that leaves
+// nothing, all sightings stay.
 func inLongEnoughScenarios(sightings []reports.Sighting, scenarios []scenario.Scenario) []reports.Sighting {
 	expiry := invariant.LimitsOf(fixtures.DefaultLine).CopyExpiry
 
@@ -290,11 +291,12 @@ func Reproductions(run *reports.Run, scenarios []scenario.Scenario) (all []Repro
 			continue
 		}
 
-		name := finding.Checks[0].Area
+		check := finding.Checks[0]
 		if len(finding.Sightings) > 0 {
-			name = bestSighting(inLongEnoughScenarios(finding.Sightings, scenarios)).Scenario
+			best := bestSighting(inLongEnoughScenarios(finding.Sightings, scenarios))
+			check = run.Checks[slices.IndexFunc(run.Checks, func(c reports.CheckResult) bool { return c.ID == best.Check })]
 		}
-		found, exists := named(scenarios, name)
+		found, exists := named(scenarios, check.Area)
 		if !exists {
 			continue
 		}
@@ -308,7 +310,7 @@ func Reproductions(run *reports.Run, scenarios []scenario.Scenario) (all []Repro
 		r := Reproduction{Number: i + 1, Scenarios: []scenario.Scenario{whole}}
 		switch {
 		case !hasCopies || whole.Copies != nil:
-			r.Flags = flagsForStrict(finding.Checks[0], name)
+			r.Flags = flagsForStrict(check)
 		case tried < 0:
 			r.Scenarios = []scenario.Scenario{one.scenario, whole}
 		case run.Copies[tried].New.Shown > 0:
@@ -324,11 +326,11 @@ func Reproductions(run *reports.Run, scenarios []scenario.Scenario) (all []Repro
 }
 
 // flagsForStrict selects an invariant that a default run leaves out.
-func flagsForStrict(c reports.CheckResult, area string) []string {
+func flagsForStrict(c reports.CheckResult) []string {
 	if i, _ := invariantOf(c); i.Tier != "strict" {
 		return nil
 	}
-	return []string{"--select", c.Requirement + "." + area}
+	return []string{"--select", c.ID}
 }
 
 // copiesStatements says how often the copies have shown each finding.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -164,24 +165,38 @@ func TestALossIsRareOnlyIfItIsOfAKnownKindAndDoesNotComeAgain(t *testing.T) {
 func TestAGapAfterThreeMinutesIsSavedWithAScenarioThatLastsSoLong(t *testing.T) {
 	scenarios := []scenario.Scenario{shipped(t, "restart"), shipped(t, "long-outage")}
 
-	saved := func(given reports.Words, failed ...string) string {
-		gap := reports.Violation{Signature: reports.Signature{
-			Data: "ephemeral-instances", Fault: "any", Given: given, Wrong: reports.WrongMissing, Nodes: reports.OneNode, Lasts: reports.AWhile,
-		}}
-		symptoms := []reports.Symptom{{Code: "missing", Details: &reports.SymptomDetails{Violations: []reports.Violation{gap}}}}
-
+	// saved returns the names of the saved scenarios, and then the flags. A failed check is an invariant and a scenario.
+	saved := func(given reports.Words, failed ...string) (words []string) {
 		run := &reports.Run{Kind: reports.ChaosRun}
-		for _, name := range failed {
+		for _, check := range failed {
+			invariant, name, _ := strings.Cut(check, ".")
+
+			gap := reports.Violation{Signature: reports.Signature{
+				Data: "ephemeral-instances", Fault: "any", Given: given, Wrong: reports.WrongMissing, Nodes: reports.OneNode, Lasts: reports.AWhile,
+			}}
+			if invariant == "read-back" {
+				gap.Recipe = reports.Recipe{Write: "register.grpc", When: "before"}
+			}
+			symptoms := []reports.Symptom{{Code: "missing", Details: &reports.SymptomDetails{Violations: []reports.Violation{gap}}}}
+
 			run.Checks = append(run.Checks, reports.CheckResult{
-				ID: "chaos.live-instances." + name, Requirement: "chaos.live-instances", Area: name, Verdict: reports.Fail,
+				ID: "chaos." + check, Requirement: "chaos." + invariant, Area: name, Verdict: reports.Fail,
 				Symptoms: symptoms, UnexcusedSymptoms: symptoms, Expectation: reports.Standing{Status: reports.Unexpected},
 			})
 		}
-		return chaos.Reproductions(run, scenarios)[0].Scenarios[0].Name
+
+		first := chaos.Reproductions(run, scenarios)[0]
+		for _, s := range first.Scenarios {
+			words = append(words, s.Name)
+		}
+		return append(words, first.Flags...)
 	}
 
+	const late = "at-copy-expiry,was-right"
 	g := NewWithT(t)
-	g.Expect(saved("at-copy-expiry,was-right", "restart", "long-outage")).To(Equal("long-outage"))
-	g.Expect(saved("at-copy-expiry,was-right", "restart")).To(Equal("restart"))
-	g.Expect(saved("was-right", "restart", "long-outage")).To(Equal("restart"))
+	g.Expect(saved(late, "live-instances.restart", "live-instances.long-outage")).To(HaveExactElements("long-outage"))
+	g.Expect(saved(late, "read-back.restart", "read-back.long-outage")).To(HaveExactElements("long-outage-copies-1", "long-outage"))
+	g.Expect(saved(late, "live-instances.restart", "no-gaps.long-outage")).To(HaveExactElements("long-outage", "--select", "chaos.no-gaps.long-outage"))
+	g.Expect(saved(late, "live-instances.restart")).To(HaveExactElements("restart"))
+	g.Expect(saved("was-right", "live-instances.restart", "live-instances.long-outage")).To(HaveExactElements("restart"))
 }

@@ -34,6 +34,8 @@ func (c *console) statements(all []Statement) {
 			c.bullets(details)
 		case most == 0 || len(details) == 0:
 			c.wrapped(s.shortNote(), 0)
+		case s.Topic == TopicKnownFailuresMet && s.ShortText != "" && len(details) > most+1: // all ids say more than the first effects
+			c.wrapped(s.ShortText, 0)
 		case len(details) > most+1:
 			c.wrapped(s.Text, 0)
 			c.bullets(append(details[:most:most], fmt.Sprintf("and %d more", len(details)-most)))

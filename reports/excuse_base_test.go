@@ -56,6 +56,23 @@ func TestOnlyTheSymptomsOfTheOldBuildClearAChaosRun(t *testing.T) {
 	}
 }
 
+func TestTheConsoleNamesManyKnownDefectsByTheirIDs(t *testing.T) {
+	loss := []reports.Symptom{lostItems(2)}
+	run := decision.Assemble(failedOnBoth(loss, loss))
+
+	for _, kind := range []reports.StatementKind{reports.StatementSummary, reports.StatementWarning} {
+		run.Statements = []reports.Statement{{
+			Topic: reports.TopicKnownFailuresMet, Kind: kind, Text: "Known defects have occurred:",
+			Details: strings.Fields("one two three four five"), ShortText: "Known defects have occurred: a, b, c, d, e.",
+		}}
+
+		g := NewWithT(t)
+		var console strings.Builder
+		g.Expect(reports.WriteConsole(&console, run, reports.ConsoleOptions{})).To(Succeed())
+		g.Expect(console.String()).To(ContainSubstring("a, b, c, d, e."), string(kind))
+	}
+}
+
 func TestAPassedChaosReportHasTheVerdictThenItsLimitsThenKnownDefects(t *testing.T) {
 	loss := []reports.Symptom{lostItems(2)}
 	run := decision.Assemble(failedOnBoth(loss, loss))

@@ -264,7 +264,7 @@ type Expectation struct {
 	// MayPass is true for a known defect of a release, which need not show in every run, and for a check that is newer than the
 	// expectations file.
 	MayPass bool `json:"mayPass,omitempty"`
-	// Defect is the id of that known defect. Logs up to release 0.9.0 lack it.
+	// Defect is the id of a known defect from the catalogue. It is empty for other expectations, and in logs up to release 0.9.0.
 	Defect string `json:"defect,omitempty"`
 	// Code limits an expectation with MayPass to the failures with this reason code.
 	Code string `json:"code,omitempty"`

@@ -29,7 +29,7 @@ type defect struct {
 	// Fails are the checks that fail on these versions.
 	Fails   []string `json:"fails,omitempty"`
 	Sources []string `json:"sources"`
-	// Command shows the defect on such a server, or Untested is the reason why none does.
+	// Command shows the defect on such a server, or Untested is the reason why none does. A chaos run can miss a race.
 	Command  string `json:"command,omitempty"`
 	Untested string `json:"untested,omitempty"`
 
@@ -81,7 +81,7 @@ func Defects(o Options, out io.Writer) error {
 		case len(d.Fails) > 0:
 			fmt.Fprintf(out, "  Fails: %s\n\n", d.Command)
 		case d.isOfChaos:
-			fmt.Fprintf(out, "  Can fail: %s\n\n", d.Command)
+			fmt.Fprintf(out, "  Can show in: %s\n\n", d.Command)
 		case d.Command != "":
 			fmt.Fprintf(out, "  Allowed by its requirement: %s\n\n", d.Command)
 		default:
@@ -135,10 +135,10 @@ func reproductionInChaos(d requirements.Defect) string {
 		words = append(words, "--mysql start")
 	}
 
-	showsDefect := func(i invariant.Invariant) bool {
-		return slices.ContainsFunc(d.Chaos, func(s requirements.Symptom) bool { return s.Invariant == i.Name })
+	runsByDefault := func(s requirements.Symptom) bool {
+		return slices.ContainsFunc(invariant.All(), func(i invariant.Invariant) bool { return i.Name == s.Invariant && i.Tier != "strict" })
 	}
-	if slices.ContainsFunc(invariant.All(), func(i invariant.Invariant) bool { return i.Tier == "strict" && showsDefect(i) }) {
+	if len(d.Chaos) > 0 && !slices.ContainsFunc(d.Chaos, runsByDefault) {
 		words = append(words, "--tier core,complete,strict")
 	}
 	return strings.Join(words, " ")
