@@ -129,6 +129,11 @@ func TestOneCauseIsFewFindings(t *testing.T) {
 	}
 }
 
+func TestAClusterThatOnlyBatchesMisspellFails(t *testing.T) {
+	misspell := behaviour.Rewrite{When: "^BatchInstanceRequest", Old: `"clusterName":"DEFAULT"`, New: `"clusterName":"default"`}
+	checkFindings(t, runWith(t, line, "naming.lifecycle.batch-keeps-data", misspell), "An instance of a batch")
+}
+
 // A server that ignores show=all answers with the bare content. That says nothing about the case of letters.
 func TestMissingDetailsAreNoFindingAboutLetterCase(t *testing.T) {
 	ignore := behaviour.Rewrite{When: overHTTP("", "GET /cs/configs"), Old: `show=all`, New: "ignored=all"}
