@@ -60,7 +60,8 @@ func wrongTexts() (all []oneCause) {
 		oneCause{name: "v1 publications", line: line, when: overHTTP(`/v1`, "POST /cs/configs"), old: `^true$`,
 			replacement: "done", title: "`done`"},
 		oneCause{name: "v1 beats", line: line, when: `/v1/ns/instance/beat`, old: `10200`, replacement: `200`},
-		oneCause{name: "default cluster", line: line, when: `.`, old: `"clusterName":"DEFAULT"`, replacement: `"clusterName":"default"`},
+		oneCause{name: "default cluster", line: line, when: `.`, old: `"clusterName":"DEFAULT"`, replacement: `"clusterName":"default"`,
+			title: `"clusterName":"default"`},
 		oneCause{name: "grpc errors", line: line, when: `^\w+Request`, old: `"message":"`, replacement: `"message":"Sorry: `},
 	)
 }
@@ -132,6 +133,12 @@ func TestOneCauseIsFewFindings(t *testing.T) {
 func TestAClusterThatOnlyBatchesMisspellFails(t *testing.T) {
 	misspell := behaviour.Rewrite{When: "^BatchInstanceRequest", Old: `"clusterName":"DEFAULT"`, New: `"clusterName":"default"`}
 	checkFindings(t, runWith(t, line, "naming.lifecycle.batch-keeps-data", misspell), "An instance of a batch")
+}
+
+func TestTheClusterAfterAFullHeartbeatMustHaveItsExactName(t *testing.T) {
+	misspell := behaviour.Rewrite{When: overHTTP(`/v1`, "GET /ns/instance/list"), InResponse: true, Old: `"clusterName":"DEFAULT"`,
+		New: `"clusterName":"default"`}
+	checkFindings(t, runWith(t, line, "naming.heartbeat.full-beat-changes-no-data.v1", misspell), `"clusterName":"default"`)
 }
 
 // A server that ignores show=all answers with the bare content. That says nothing about the case of letters.

@@ -30,9 +30,37 @@ func (d diagnosis) symptom() (reports.Deviation, bool) {
 	found := deviation(kind, d.examined, "", text)
 	found.Blocks = kind == reports.MissingEntry && d.isPrecondition()
 	found.IsVague = isVague
-	found.AfterWrite = d.lastWrite()
 	found.Found = d.failingValue()
+	if d.misspelledCluster() == "" { // the spelling is one cause, whichever request has registered the instance
+		found.AfterWrite = d.lastWrite()
+	}
 	return found, true
+}
+
+// misspelledCluster returns the server's name for the default cluster if the check has expected that cluster, and only the case of
+// letters differs. Otherwise it returns "".
+func (d diagnosis) misspelledCluster() string {
+	if d.verdict.code != WrongBody || !strings.Contains(d.verdict.expected, api.DefaultCluster) {
+		return ""
+	}
+
+	hosts, _ := d.examined.Hosts()
+	for _, host := range hosts {
+		if host.Cluster != api.DefaultCluster && strings.EqualFold(host.Cluster, api.DefaultCluster) {
+			return host.Cluster
+		}
+	}
+	return ""
+}
+
+// wrongOfInstances returns the property of the listed instances that is wrong, or "". The value is nil if it is not known.
+func (d diagnosis) wrongOfInstances() (name string, value any) {
+	if spelling := d.misspelledCluster(); spelling != "" {
+		return "clusterName", spelling
+	}
+
+	name = onlyProperty(d.examined, d.verdict.expected)
+	return name, commonValue(d.examined, name)
 }
 
 // consequenceOf returns the symptom of a failure whose cause is an earlier step, or nil.
@@ -110,8 +138,7 @@ func (d diagnosis) failingValue() string {
 
 	name, value := d.verdict.differing, d.verdict.value
 	if name == "" && d.verdict.code == WrongBody {
-		name = onlyProperty(d.examined, d.verdict.expected)
-		value = commonValue(d.examined, name)
+		name, value = d.wrongOfInstances()
 	}
 	if value == nil {
 		return ""
@@ -161,7 +188,7 @@ func (d diagnosis) describe() (reports.DeviationKind, string) {
 	if v.differing != "" {
 		return reports.WrongContent, requests + " are answered with a wrong value of " + quote(v.differing)
 	}
-	if name := onlyProperty(x, v.expected); name != "" {
+	if name, _ := d.wrongOfInstances(); name != "" {
 		return reports.WrongContent, "Instances are listed with a wrong value of " + quote(name)
 	}
 	return reports.WrongContent, ""

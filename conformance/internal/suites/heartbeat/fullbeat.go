@@ -82,7 +82,7 @@ func fullBeatOfKnown() scenario {
 				g.Expect(h).To(match.HaveResponse("after").Satisfying("the instance in DEFAULT with weight 2 and metadata a=1", func(a match.Answer) bool {
 					hosts, _ := a.Hosts()
 					return slices.ContainsFunc(hosts, func(x match.Host) bool {
-						return x.Address == match.Fact(h, "instance") && match.IsInDefaultCluster(x) && x.Weight == 2 &&
+						return x.Address == match.Fact(h, "instance") && x.Cluster == "DEFAULT" && x.Weight == 2 &&
 							maps.Equal(x.Metadata, map[string]string{"a": "1"})
 					})
 				}))

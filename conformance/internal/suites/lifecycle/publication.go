@@ -163,15 +163,10 @@ func batch() scenario {
 				g.Expect(h).To(match.HaveResponse("a.two-again").ShowingOnly(h, "two", "three"))
 			}),
 			check("batch-keeps-data", func(g gomega.Gomega, h engine.History) {
-				// A server that also misspells the cluster of a single registration fails another check for that.
-				list, _ := h.Named("a.single").First()
-				single, _ := match.Read(list).Host(match.Fact(h, "one"))
-				keepsCluster := func(x match.Host) bool {
-					return x.Cluster == "DEFAULT" || (match.IsInDefaultCluster(x) && x.Cluster == single.Cluster)
-				}
-
 				g.Expect(h).To(match.HaveResponse("a.three").ShowingOnly(h, "one", "two", "three").
-					Showing(h, "one", "weight 2", func(x match.Host) bool { return x.Weight == 2 && keepsCluster(x) && len(x.Metadata) == 0 }).
+					Showing(h, "one", "weight 2, cluster DEFAULT and no metadata", func(x match.Host) bool {
+						return x.Weight == 2 && x.Cluster == "DEFAULT" && len(x.Metadata) == 0
+					}).
 					Showing(h, "two", "cluster c2", func(x match.Host) bool { return x.Weight == 1 && x.Cluster == "c2" && len(x.Metadata) == 0 }).
 					Showing(h, "three", "its metadata", func(x match.Host) bool { return x.Weight == 1 && maps.Equal(x.Metadata, specialCharacters) }))
 			}),
