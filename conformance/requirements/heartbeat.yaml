@@ -901,10 +901,10 @@ requirements:
       - measured on 2.5.1
 
   - id: naming.heartbeat.full-beat-changes-no-data
-    description: A full heartbeat must not change the weight or metadata of a registered instance.
-    violation: A full heartbeat overwrites the weight or metadata of its instance
+    description: A full heartbeat must not change the weight, metadata or cluster of a registered instance.
+    violation: A full heartbeat overwrites the weight, metadata or cluster of its instance
     tier: core
-    expected: weight and metadata as registered
+    expected: weight, metadata and cluster as registered
     variants: [legacy]
     sources:
       - nacos 2.5.1 naming/healthcheck/heartbeat/ClientBeatProcessorV2.java:57

@@ -37,8 +37,8 @@ func (d diagnosis) symptom() (reports.Deviation, bool) {
 	return found, true
 }
 
-// misspelledCluster returns the server's name for the default cluster if the check has expected that cluster, and only the case of
-// letters differs. Otherwise it returns "".
+// misspelledCluster returns the server's name for the default cluster if that differs only in the case of letters, and the check has
+// failed for that cluster. Otherwise it returns "". Checks ask for the cluster last, so that its spelling hides no other wrong property.
 func (d diagnosis) misspelledCluster() string {
 	if d.verdict.code != WrongBody || !strings.Contains(d.verdict.expected, api.DefaultCluster) {
 		return ""

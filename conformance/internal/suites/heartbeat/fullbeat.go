@@ -11,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/match"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/suites"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/suites/internal/until"
+	"github.com/nacos-tck/nacos-tck/internal/lists"
 )
 
 // fullBeatsOfUnknown sends full beats for instances that never registered.
@@ -79,13 +80,18 @@ func fullBeatOfKnown() scenario {
 		Checks: []suites.Check{
 			check("full-beat-changes-no-data", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("beat").ForKnownInstance())
-				g.Expect(h).To(match.HaveResponse("after").Satisfying("the instance in DEFAULT with weight 2 and metadata a=1", func(a match.Answer) bool {
+				unchanged := func(a match.Answer) []match.Host {
 					hosts, _ := a.Hosts()
-					return slices.ContainsFunc(hosts, func(x match.Host) bool {
-						return x.Address == match.Fact(h, "instance") && x.Cluster == "DEFAULT" && x.Weight == 2 &&
-							maps.Equal(x.Metadata, map[string]string{"a": "1"})
+					return lists.Filter(hosts, func(x match.Host) bool {
+						return x.Address == match.Fact(h, "instance") && x.Weight == 2 && maps.Equal(x.Metadata, map[string]string{"a": "1"})
 					})
-				}))
+				}
+
+				g.Expect(h).To(match.HaveResponse("after").
+					Satisfying("the instance with weight 2 and metadata a=1", func(a match.Answer) bool { return len(unchanged(a)) > 0 }).
+					Satisfying("that instance in the cluster DEFAULT", func(a match.Answer) bool {
+						return slices.ContainsFunc(unchanged(a), func(x match.Host) bool { return x.Cluster == "DEFAULT" })
+					}))
 			}),
 			check("light-beat-changes-no-data", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("beat-light").ForKnownInstance())

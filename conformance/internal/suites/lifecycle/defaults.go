@@ -39,7 +39,7 @@ func defaults() scenario {
 				g.Expect(h).To(match.HaveResponse("explicit").ShowingOnly(h, "instance"))
 				g.Expect(h).To(match.HaveResponse("implicit").ShowingOnly(h, "instance"))
 			}),
-			shows("default-cluster", "cluster DEFAULT", func(x match.Host) bool { return x.Cluster == "DEFAULT" }),
+			shows("default-cluster", "cluster DEFAULT", isInDefaultCluster),
 			shows("default-ephemeral", "an ephemeral instance", func(x match.Host) bool { return x.Ephemeral }),
 			shows("default-weight", "weight 1", func(x match.Host) bool { return x.Weight == 1 }),
 			shows("default-enabled", "an enabled instance", func(x match.Host) bool { return x.Enabled }),
@@ -51,6 +51,8 @@ func defaults() scenario {
 		},
 	}
 }
+
+func isInDefaultCluster(x match.Host) bool { return x.Cluster == api.DefaultCluster }
 
 // defaultType registers an instance without type while the switch for it says persistent.
 func defaultType() scenario {

@@ -53,9 +53,10 @@ func dataOverGRPC() scenario {
 			}),
 			check("reregistration-replaces", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("a.again").ShowingOnly(h, "instance").
-					Showing(h, "instance", "weight 3, cluster DEFAULT and the new metadata alone", func(x match.Host) bool {
-						return x.Weight == 3 && x.Cluster == api.DefaultCluster && maps.Equal(x.Metadata, map[string]string{"k": "2"})
-					}))
+					Showing(h, "instance", "weight 3 and the new metadata alone", func(x match.Host) bool {
+						return x.Weight == 3 && maps.Equal(x.Metadata, map[string]string{"k": "2"})
+					}).
+					Showing(h, "instance", "cluster DEFAULT", isInDefaultCluster))
 			}),
 		},
 	}

@@ -164,11 +164,10 @@ func batch() scenario {
 			}),
 			check("batch-keeps-data", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("a.three").ShowingOnly(h, "one", "two", "three").
-					Showing(h, "one", "weight 2, cluster DEFAULT and no metadata", func(x match.Host) bool {
-						return x.Weight == 2 && x.Cluster == "DEFAULT" && len(x.Metadata) == 0
-					}).
+					Showing(h, "one", "weight 2", func(x match.Host) bool { return x.Weight == 2 && len(x.Metadata) == 0 }).
 					Showing(h, "two", "cluster c2", func(x match.Host) bool { return x.Weight == 1 && x.Cluster == "c2" && len(x.Metadata) == 0 }).
-					Showing(h, "three", "its metadata", func(x match.Host) bool { return x.Weight == 1 && maps.Equal(x.Metadata, specialCharacters) }))
+					Showing(h, "three", "its metadata", func(x match.Host) bool { return x.Weight == 1 && maps.Equal(x.Metadata, specialCharacters) }).
+					Showing(h, "one", "cluster DEFAULT", isInDefaultCluster))
 			}),
 			check("batch-replaces", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("a.one").ShowingOnly(h, "three"))
