@@ -200,21 +200,31 @@ func checksOf(group []Sighting, checks []CheckResult, all []Sighting) (found []C
 		first := own[0]
 		c := checks[slices.IndexFunc(checks, func(c CheckResult) bool { return c.ID == first.Check })]
 
-		// The reason and the evidence of a check are about its first violation, which can belong to another problem.
+		// The reason and the evidence of a check are about its first violation, which can belong to another problem or to a known failure.
+		shown := slices.IndexFunc(own, func(s Sighting) bool {
+			return slices.ContainsFunc(c.Evidence, func(e Evidence) bool { return e.Seq == s.Violation.Seq })
+		})
+		example := own[max(shown, 0)].Violation.Example
+		others := examplesBeside(own, c)
+		firstLine, _, _ := strings.Cut(c.Reason, "\n")
+
 		hasOtherProblems := len(lists.Filter(all, func(s Sighting) bool { return s.Check == c.ID })) > len(own)
-		if hasOtherProblems {
-			shown := slices.IndexFunc(own, func(s Sighting) bool {
-				return slices.ContainsFunc(c.Evidence, func(e Evidence) bool { return e.Seq == s.Violation.Seq })
-			})
-			if shown < 0 {
-				c.Evidence = nil
-			}
-			c.Reason = own[max(shown, 0)].Violation.Example
+		beginsWithOther := slices.Contains(others, firstLine)
+		switch {
+		case hasOtherProblems:
+			c.Reason = example
 			c.Expectation.NewSymptoms = ""
+		case beginsWithOther:
+			c.Reason = withFirstLine(example, c.Reason)
+		}
+
+		c.Reason = withoutLines(c.Reason, others...)
+		if shown < 0 && (hasOtherProblems || beginsWithOther) {
+			c.Evidence = nil
 		}
 
 		if serverError := first.Violation.ServerError; serverError != "" {
-			c.Reason = serverError + "\n" + strings.Replace(c.Reason, "\n"+serverError, "", 1)
+			c.Reason = withFirstLine(serverError, c.Reason)
 		}
 
 		c.Code = first.Symptom.NarrowestCode()
@@ -225,6 +235,26 @@ func checksOf(group []Sighting, checks []CheckResult, all []Sighting) (found []C
 		found = append(found, c)
 	}
 	return found
+}
+
+// examplesBeside returns the sentences about the other violations of a check, with those of known failures.
+func examplesBeside(own []Sighting, c CheckResult) (examples []string) {
+	for _, s := range SightingsOf(c, c.Symptoms) {
+		if !slices.ContainsFunc(own, func(o Sighting) bool { return o.Violation.Example == s.Violation.Example }) {
+			examples = append(examples, s.Violation.Example)
+		}
+	}
+	return examples
+}
+
+func withoutLines(text string, unwanted ...string) string {
+	isUnwanted := func(line string) bool { return slices.Contains(unwanted, line) }
+	return strings.Join(slices.DeleteFunc(strings.Split(text, "\n"), isUnwanted), "\n")
+}
+
+// withFirstLine adds a line to the beginning of a text, or moves it there.
+func withFirstLine(line, text string) string {
+	return strings.TrimSuffix(line+"\n"+withoutLines(text, line), "\n")
 }
 
 // titleOf returns a sentence such as "After a restart from a Raft snapshot, a node lacks persistent instances".

@@ -148,6 +148,34 @@ func TestTheErrorOfAServerIsTheFirstEvidence(t *testing.T) {
 	NewWithT(t).Expect(run.Problems()[0].Checks[0].Reason).To(HavePrefix("the snapshot has failed\n"))
 }
 
+func TestAFindingShowsNoKnownFailureAsItsEvidence(t *testing.T) {
+	const seqOfKnown, seqOfNew = 7, 8
+	known, fresh := violating("services", "extra", ""), violating("subscribers", "missing", "")
+	known.Details.Violations[0].Seq = seqOfKnown
+	fresh.Details.Violations[0].Seq = seqOfNew
+
+	for _, c := range []struct {
+		reason       string
+		seq          int
+		wantReason   string
+		wantEvidence int
+	}{
+		{"subscribers missing\nservices extra\nnode 1 has crashed", seqOfNew, "subscribers missing\nnode 1 has crashed", 1},
+		{"services extra\nnode 1 has crashed", seqOfKnown, "subscribers missing\nnode 1 has crashed", 0},
+		{"services extra\nsubscribers missing", seqOfNew, "subscribers missing", 1}, // one answer has shown both
+	} {
+		run := reports.Run{Kind: reports.ChaosRun, Checks: []reports.CheckResult{{
+			ID: "chaos.read-back.steady", Verdict: reports.Fail, Reason: c.reason, Evidence: []reports.Evidence{{Seq: c.seq}},
+			Symptoms: []reports.Symptom{known, fresh}, UnexcusedSymptoms: []reports.Symptom{fresh},
+		}}}
+		run.Checks[0].Expectation.Status = reports.Unexpected
+
+		shown := run.Problems()[0].Checks[0]
+		NewWithT(t).Expect(shown.Reason).To(Equal(c.wantReason))
+		NewWithT(t).Expect(shown.Evidence).To(HaveLen(c.wantEvidence))
+	}
+}
+
 func TestAnEntryWithASignatureExcusesOnlyWhatItCovers(t *testing.T) {
 	rule := reports.KnownSymptom{Code: "differs", Where: reports.Signature{Data: "services", Wrong: "extra"}}
 	both := violating("services", "extra", "")
