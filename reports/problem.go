@@ -143,7 +143,7 @@ func (r *Run) Problems() []Problem {
 	checks := slices.DeleteFunc(slices.Clone(r.Checks), func(c CheckResult) bool { return c.Expectation.Status == Expected })
 	var ofSignatures []Problem
 	if r.Kind == ChaosRun {
-		ofSignatures, checks = chaosProblems(checks)
+		ofSignatures, checks = r.chaosProblems(checks)
 	}
 
 	index := map[cause]int{}

@@ -36,7 +36,7 @@ func (s Sighting) Kind() string { return cmp.Or(s.Symptom.Cause, s.Violation.Sig
 func (s Sighting) NeedsNoFault() bool { return !s.Violation.Signature.Fault.Has(FaultAny) }
 
 // chaosProblems returns a problem for each cause, and the checks that also have symptoms without a signature.
-func chaosProblems(checks []CheckResult) (problems []Problem, others []CheckResult) {
+func (r *Run) chaosProblems(checks []CheckResult) (problems []Problem, others []CheckResult) {
 	var sightings []Sighting
 	for _, c := range checks {
 		lacksSignature := func(s Symptom) bool { return len(s.Violations()) == 0 }
@@ -63,7 +63,7 @@ func chaosProblems(checks []CheckResult) (problems []Problem, others []CheckResu
 
 	groups := joinConsequences(lists.GroupBy(sightings, causeAmong(sightings)))
 	for _, group := range groups {
-		problems = append(problems, Problem{Title: titleOf(group), Checks: checksOf(group, checks, sightings), Sightings: group})
+		problems = append(problems, Problem{Title: titleOf(group), Checks: r.checksOf(group, checks, sightings), Sightings: group})
 	}
 
 	// A node that stays down shows none of its data.
@@ -192,69 +192,6 @@ func explains(cause, group []Sighting) bool {
 
 func (s Sighting) followsFailedSnapshot() bool {
 	return s.Violation.Signature.Given.Has(GivenFailedSnapshot)
-}
-
-// checksOf returns the checks of a problem, each with what this problem has found in it. An error of the server comes first.
-func checksOf(group []Sighting, checks []CheckResult, all []Sighting) (found []CheckResult) {
-	for _, own := range lists.GroupBy(group, func(s Sighting) string { return s.Check }) {
-		first := own[0]
-		c := checks[slices.IndexFunc(checks, func(c CheckResult) bool { return c.ID == first.Check })]
-
-		// The reason and the evidence of a check are about its first violation, which can belong to another problem or to a known failure.
-		shown := slices.IndexFunc(own, func(s Sighting) bool {
-			return slices.ContainsFunc(c.Evidence, func(e Evidence) bool { return e.Seq == s.Violation.Seq })
-		})
-		example := own[max(shown, 0)].Violation.Example
-		others := examplesBeside(own, c)
-		firstLine, _, _ := strings.Cut(c.Reason, "\n")
-
-		hasOtherProblems := len(lists.Filter(all, func(s Sighting) bool { return s.Check == c.ID })) > len(own)
-		beginsWithOther := slices.Contains(others, firstLine)
-		switch {
-		case hasOtherProblems:
-			c.Reason = example
-			c.Expectation.NewSymptoms = ""
-		case beginsWithOther:
-			c.Reason = withFirstLine(example, c.Reason)
-		}
-
-		c.Reason = withoutLines(c.Reason, others...)
-		if shown < 0 && (hasOtherProblems || beginsWithOther) {
-			c.Evidence = nil
-		}
-
-		if serverError := first.Violation.ServerError; serverError != "" {
-			c.Reason = withFirstLine(serverError, c.Reason)
-		}
-
-		c.Code = first.Symptom.NarrowestCode()
-		c.Symptoms = nil
-		for _, s := range own {
-			c.Symptoms = append(c.Symptoms, s.Symptom)
-		}
-		found = append(found, c)
-	}
-	return found
-}
-
-// examplesBeside returns the sentences about the other violations of a check, with those of known failures.
-func examplesBeside(own []Sighting, c CheckResult) (examples []string) {
-	for _, s := range SightingsOf(c, c.Symptoms) {
-		if !slices.ContainsFunc(own, func(o Sighting) bool { return o.Violation.Example == s.Violation.Example }) {
-			examples = append(examples, s.Violation.Example)
-		}
-	}
-	return examples
-}
-
-func withoutLines(text string, unwanted ...string) string {
-	isUnwanted := func(line string) bool { return slices.Contains(unwanted, line) }
-	return strings.Join(slices.DeleteFunc(strings.Split(text, "\n"), isUnwanted), "\n")
-}
-
-// withFirstLine adds a line to the beginning of a text, or moves it there.
-func withFirstLine(line, text string) string {
-	return strings.TrimSuffix(line+"\n"+withoutLines(text, line), "\n")
 }
 
 // titleOf returns a sentence such as "After a restart from a Raft snapshot, a node lacks persistent instances".

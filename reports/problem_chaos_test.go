@@ -176,6 +176,56 @@ func TestAFindingShowsNoKnownFailureAsItsEvidence(t *testing.T) {
 	}
 }
 
+func TestTheExampleOfAFindingShowsWhatItsTitleSays(t *testing.T) {
+	replaced, lost := withCause(violating("services", "extra", "", 1)), withCause(violating("services", "missing", "", 1))
+	replaced.Details.Violations[0].Seq = 7
+
+	for _, symptoms := range [][]reports.Symptom{{replaced, lost}, {replaced, lost, violating("switches", "stale", "", 2)}} {
+		run := reports.Run{Kind: reports.ChaosRun, Checks: []reports.CheckResult{{
+			ID: "chaos.read-back.steady", Verdict: reports.Fail, Reason: "services extra", Evidence: []reports.Evidence{{Seq: 7}},
+			Symptoms: symptoms, UnexcusedSymptoms: symptoms, Expectation: reports.Standing{Status: reports.Unexpected},
+		}}}
+
+		g := NewWithT(t)
+		finding := run.Problems()[0]
+		g.Expect(finding.Title).To(HaveSuffix("lacks services"))
+		g.Expect(finding.Checks[0].Reason).To(Equal("services missing\nservices extra"))
+		g.Expect(finding.Checks[0].Evidence).To(HaveLen(1))
+	}
+}
+
+func TestFindingsOfOneCheckHaveTheirOwnCounts(t *testing.T) {
+	const check = "chaos.read-back.a"
+	copies := map[string]reports.CopiedFinding{
+		"services":    {New: reports.Frequency{Shown: 24, Of: 24}, Old: reports.Frequency{Shown: 1, Of: 24}},
+		"subscribers": {New: reports.Frequency{Shown: 21, Of: 24}, Old: reports.Frequency{Of: 24}},
+		"listeners":   {New: reports.Frequency{Of: 24}},
+	}
+
+	var symptoms []reports.Symptom
+	confirmation := reports.Confirmation{Suspects: []reports.Suspect{
+		{Check: check, Decision: reports.DecisionFailed, New: copies["subscribers"].New, Old: copies["subscribers"].Old},
+	}}
+	for data, c := range copies {
+		c.Title, c.Scenario, c.Recipe = "Even without a fault, a node lacks "+data, "a", reports.Recipe{Write: data}
+		confirmation.Copies = append(confirmation.Copies, c)
+
+		s := violating(reports.Words(data), "missing", "", len(symptoms))
+		s.Details.Violations[0].Recipe = c.Recipe
+		symptoms = append(symptoms, s)
+	}
+	log := chaosLog(symptoms)
+	log.End.Confirmation = &confirmation
+
+	decided := map[reports.Words]string{}
+	for _, p := range decision.Assemble(log).Problems() {
+		decided[p.Sightings[0].Violation.Signature.Data] = p.Checks[0].Expectation.Decided
+	}
+	NewWithT(t).Expect(decided).To(Equal(map[reports.Words]string{
+		"services": "failed: 24 of 24 times; old build 1 of 24", "subscribers": "failed: 21 of 24 times; old build 0 of 24", "listeners": "",
+	}))
+}
+
 func TestAnEntryWithASignatureExcusesOnlyWhatItCovers(t *testing.T) {
 	rule := reports.KnownSymptom{Code: "differs", Where: reports.Signature{Data: "services", Wrong: "extra"}}
 	both := violating("services", "extra", "")

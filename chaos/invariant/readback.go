@@ -148,17 +148,23 @@ func (e examination) describeFindings(findings []readback.Finding) Result {
 	items := map[int]bool{}
 	kinds := map[string]bool{}
 	var lines []string
+	more := 0
 	for _, f := range findings {
 		kind := cmp.Or(e.causeOfFinding(f), readback.OperationOf(f.Write))
-		if !items[f.Item.Number] && !kinds[kind] && len(lines) < mostLines {
+
+		switch {
+		case items[f.Item.Number]:
+		case !kinds[kind] && len(lines) < mostLines:
 			lines = append(lines, e.describeFinding(f))
 			kinds[kind] = true
+		case rank(f) == rank(first): // the items of known defects would make a new defect look larger
+			more++
 		}
 		items[f.Item.Number] = true
 	}
 
 	result.Reason = strings.Join(lines, "\n")
-	if more := len(items) - len(lines); more > 0 {
+	if more > 0 {
 		result.Reason += fmt.Sprintf("\nFurther items that are affected: %d", more)
 	}
 	return e.withCircumstances(result)

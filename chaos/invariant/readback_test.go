@@ -556,6 +556,16 @@ func TestAKnownFailureOfOneWriteCoversNoOtherWriteWithTheSameRead(t *testing.T) 
 	g.Expect(symptomAfter("update-partly", false)).To(Equal(symptomAfter("update-metadata", false)), "the seed chooses those writes")
 }
 
+func TestAReasonCountsNoItemsOfKnownDefectsForANewDefect(t *testing.T) {
+	e, unknown := findingWith()
+	_, further := findingWith(ofItem(readback.Item{Number: 1}))
+	_, known := findingWith(byRead("get-capacity"), ofItem(readback.Item{Number: 2}))
+	_, furtherKnown := findingWith(byRead("get-capacity"), ofItem(readback.Item{Number: 3}))
+
+	reason := e.describeFindings([]readback.Finding{known, furtherKnown, unknown, further}).Reason
+	NewWithT(t).Expect(reason).To(HaveSuffix("Further items that are affected: 1"))
+}
+
 func TestAReasonHasOneLineForEachKindOfFindingAndAtMostSix(t *testing.T) {
 	// Each letter is the last write of an item.
 	for writes, expected := range map[string]struct{ lines, further int }{"aab": {2, 1}, "abcdefgh": {6, 2}} {
