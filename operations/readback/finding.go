@@ -2,6 +2,7 @@ package readback
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -158,7 +159,8 @@ func (f Finding) difference() string {
 		return "had another answer"
 	}
 
-	d := f.Differences[0]
+	// The title of a finding names a missing entry before all other differences.
+	d := f.Differences[max(slices.IndexFunc(f.Differences, isMissingEntry), 0)]
 	switch {
 	case d.Kind == compare.Missing || (d.Kind == compare.OtherEntries && d.Found == "0"):
 		return "lacked " + d.Path

@@ -67,7 +67,7 @@ func waysOf(differences []compare.Difference) (ways []string) {
 
 	for _, d := range differences {
 		switch {
-		case d.Kind == compare.OtherEntries && d.Found < d.Expected:
+		case isMissingEntry(d):
 			ways = append(ways, reports.WrongMissing)
 		case d.Kind == compare.OtherEntries:
 			ways = append(ways, reports.WrongExtra)
@@ -76,6 +76,10 @@ func waysOf(differences []compare.Difference) (ways []string) {
 		}
 	}
 	return ways
+}
+
+func isMissingEntry(d compare.Difference) bool {
+	return d.Kind == compare.OtherEntries && d.Found < d.Expected
 }
 
 // hasForeignContent reports whether an answer has the content of a configuration that the item has never had.

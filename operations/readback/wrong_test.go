@@ -110,3 +110,11 @@ func TestAWriterIsNoSuspectForLackingWhatItHasDeleted(t *testing.T) {
 	g.Expect(written{isDeletion: true, answers: answers}.evaluate(t, withRestart(0, 1, 2)).Findings).To(HaveEach(HaveField("Suspects", HaveLen(1))))
 	g.Expect(written{mayStay: true, answers: answers}.evaluate(t, withRestart(0, 1, 2)).Findings).To(HaveEach(HaveField("Suspects", HaveLen(2))))
 }
+
+func TestAFindingNamesAMissingEntryBeforeOtherDifferences(t *testing.T) {
+	found := compare.Facts{"count": "1", "hosts": "", "hosts[a]": "1"}
+	expected := compare.Facts{"count": "2", "hosts": "", "hosts[b]": "1", "hosts[c]": "1"}
+
+	f := Finding{Differences: compare.Differences(found, expected)}
+	NewWithT(t).Expect(f.difference()).To(Equal("lacked hosts[b]"))
+}
