@@ -162,7 +162,7 @@ func TestACauseHidesNoOtherViolation(t *testing.T) {
 			s.shows(0, 82, 82, "a")
 		}, invariant.HandoverGap, "missing"},
 		"an instance that does not come back": {"no-gaps", HTTPInstances, gapAfterPartition, func(s script) {
-			s.shows(0, 62, 63, Absent)
+			s.shows(0, 62, 72, Absent)
 		}, invariant.HandoverGap, "lost"},
 		"the owner loses the instance too": {"live-instances", HTTPInstances, copyGoneAfterPartition, func(s script) {
 			s.shows(2, 101, 101, Absent)
@@ -247,5 +247,33 @@ func TestAShortGapLongAfterTheStartOfAFaultIsSevere(t *testing.T) {
 	result := named("live-instances").Check(h, invariant.LimitsOf("2.5"))
 	if result.Verdict != reports.Fail || decision.SeverityOf("chaos.live-instances.long-outage", result.Symptoms...) != decision.Loss {
 		t.Errorf("expected a severe failure, found %+v", result)
+	}
+}
+
+func TestAGapThatTheEndOfAScenarioCutsOffIsNoLoss(t *testing.T) {
+	const end = 200
+
+	for name, c := range map[string]struct {
+		kind                  Kind
+		lastRight, firstWrong int
+		code, cause           string
+	}{
+		"a short gap":                        {GRPCInstances, 196, 197, "missing", "copy-expired"},
+		"a longer gap":                       {GRPCInstances, 188, 189, "lost", ""},
+		"a node that was not read for long":  {GRPCInstances, 100, 197, "lost", ""},
+		"durable data, which has no repairs": {PersistentInstances, 196, 197, "lost", ""},
+	} {
+		h := historyOf(t, c.kind, func(s script) {
+			s.set(1, "a")
+			s.shows(0, 2, end, "a")
+			s.shows(1, 2, c.lastRight, "a")
+			s.shows(1, c.firstWrong, end, Absent)
+		})
+
+		check := map[Kind]string{GRPCInstances: "live-instances", PersistentInstances: "persistent-instances"}[c.kind]
+		result := named(check).Check(h, invariant.LimitsOf("2.2"))
+		if result.Verdict != reports.Fail || result.Symptoms[0].Code != c.code || result.Symptoms[0].Cause != c.cause {
+			t.Errorf("%s: expected a failure with the code %s and the cause %q, found %+v", name, c.code, c.cause, result)
+		}
 	}
 }

@@ -237,6 +237,14 @@ var conditions = map[string]struct {
 		still: []edit{readAt(10), both(showsOtherItem, readAt(19))},
 		not:   []edit{readAt(9), both(showsOtherItem, readAt(20)), faultOn(1), fault(cluster.Kill), secondLacksIt},
 	},
+	"a silent client": {
+		holds: hasCause("dead-instances", "silent-client-stays"),
+		given: []edit{fault(cluster.HalfOpen), faultOn(0), readOf(history.GRPCInstances), symptom(history.NotRemoved), lasting},
+		still: []edit{writeAt(10), both(written(history.Absent), writeFails), both(written(history.Absent), writeAt(10))},
+		not: []edit{
+			writeAt(11), written(history.Absent), faultOn(1), fault(cluster.Reset), readOf(history.HTTPInstances), symptom(history.Missing),
+		},
+	},
 	MissingDuringChange: {
 		holds: hasCause("configurations", MissingDuringChange), given: []edit{answer("/v3/client/cs/config")},
 		still: []edit{readAt(5), readAt(65)},

@@ -43,6 +43,7 @@ known:
 | writes | the item gets these operations in this order; a\|b stands for either | any |
 
 for-good is to-the-end, although the run has registered another instance in the service of the item, which renews its cache.
+A gap of an ephemeral instance that begins in the last 10 s of a scenario counts as temporary.
 
 ## Words
 
@@ -101,6 +102,7 @@ var vocabulary = []struct{ key, words, meaning string }{
 	{"given", "taken-for-ephemeral", `the server has refused a write because the service "is ephemeral"`},
 	{"given", "serves-earlier-writes", "since its start, the node serves other configurations that were written before that start"},
 	{"given", "service-forgotten", "since its start without data, the node has shown nothing of the service, which all others have"},
+	{"given", "had-silent-connection", "the instance was registered over a connection that the fault half-open has silenced"},
 	{"given", "node-stays-down", "a node has not come back, and that explains the failed request, the missing member, or the expired instance of its client"},
 	{"given", "failed-snapshot", "a node has answered a request for a Raft snapshot with an error before, and the data is durable"},
 }

@@ -112,8 +112,8 @@ const AtCopyExpiry = "at-copy-expiry"
 // isAtCopyExpiry takes the age of an instance at the start of a gap, and the length of that gap. A node drops its copy of a client three
 // minutes after the last renewal, and gets it back when the nodes next compare their copies.
 func isAtCopyExpiry(age, length time.Duration) bool {
-	const copyLifetime, twoComparisons = 3 * time.Minute, 10 * time.Second
-	return age >= copyLifetime && length <= twoComparisons
+	const copyLifetime = 3 * time.Minute
+	return age >= copyLifetime && length <= history.LongestShortGap
 }
 
 // timesOfWrite returns the words of Signature.Written.

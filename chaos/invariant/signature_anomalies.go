@@ -29,6 +29,7 @@ func (e examination) explainAnomaly(a history.Anomaly) explanation {
 		return wordsThatHold(map[string]bool{
 			"serves-earlier-writes": e.lacksOnlySomeConfigurations(f, a),
 			"service-forgotten":     e.hasForgottenService(f, read.Entry),
+			"had-silent-connection": e.hadSilentConnection(f, a),
 		})
 	}
 	return explain(e.name, e.signaturesOf(w, e.Faults))
@@ -209,6 +210,18 @@ func (e examination) hasForgottenService(f history.Fault, read history.Entry) bo
 	return !slices.ContainsFunc(e.Reads, func(r history.Entry) bool {
 		return r.Subject == read.Subject && r.Node == read.Node && r.Start >= f.Start+f.Undone && hasAnyItem(r)
 	})
+}
+
+// hadSilentConnection reports whether a fault has made the connection of a live instance fall silent.
+func (e examination) hadSilentConnection(f history.Fault, a history.Anomaly) bool {
+	wasConnected := false
+	for _, w := range e.Writes {
+		if w.Key == a.Key && w.Name == a.First().Name && w.Start <= f.Start+f.Injected {
+			isUnderWay := w.End >= f.Start || w.Outcome != history.OK // such a deregistration may not have arrived
+			wasConnected = f.Has(w.Node) && (w.Value != history.Absent || isUnderWay)
+		}
+	}
+	return f.Kind == cluster.HalfOpen && wasConnected
 }
 
 func hasAnyItem(read history.Entry) bool {

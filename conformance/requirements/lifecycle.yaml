@@ -1668,7 +1668,19 @@ requirements:
         effect: The instances of a client whose machine has lost power stay listed for up to two hours.
         checks: [grpc]
         alsoFails: [naming.connection.removed-client-notices.grpc]
-        sources: ["nacos 2.2.4 core/remote/NacosRuntimeConnectionEjector.java:40"]
+        scenario: half-open
+        chaos:
+          - checks: [chaos.dead-instances]
+            symptoms:
+              - code: silent-client-stays
+                where:
+                  data: [grpc-instances]
+                  fault: [connections]
+                  given: [had-silent-connection]
+                  wrong: [extra]
+                  nodes: all
+                  lasts: to-the-end
+        sources: ["nacos 2.2.4 core/remote/NacosRuntimeConnectionEjector.java:40", measured on 2.2.3]
     imprecise:
       statement: A connection is closed after 20 s of silence.
       servers: They first send a detection request, and remove the client after 20 to 28 s if it does not respond.
