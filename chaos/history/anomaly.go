@@ -2,7 +2,6 @@ package history
 
 import (
 	"cmp"
-	"slices"
 	"time"
 )
 
@@ -27,7 +26,7 @@ type Anomaly struct {
 	Operations []Wrong
 	// Lasting reports that the symptom was still there in the last operation.
 	Lasting bool
-	// IsCutOff takes the place of Lasting for a gap that began just before the end of the history. See LongestShortGap.
+	// IsCutOff marks a lasting gap that may be a short one. See markCutOffGaps.
 	IsCutOff bool
 	// Until is when the next operation without the symptom began, or when the last one ended.
 	Until time.Duration
@@ -51,11 +50,8 @@ type Wrong struct {
 // First returns the first operation with the symptom.
 func (a Anomaly) First() Wrong { return a.Operations[0] }
 
-// isOpenGap reports whether the last read has not shown a live ephemeral instance as healthy.
-func (a Anomaly) isOpenGap() bool {
-	isGap := a.Symptom == Missing || a.Symptom == NotHealthy
-	return isGap && a.Lasting && slices.Contains(EphemeralKinds, a.First().Kind)
-}
+// Stays reports whether the symptom was there at the end, and is no gap that the end may have cut off.
+func (a Anomaly) Stays() bool { return a.Lasting && !a.IsCutOff }
 
 // Seen returns the periods in which the symptom was seen. A period ends when the node stops answering.
 func (a Anomaly) Seen() (seen []Period) {
@@ -213,22 +209,15 @@ func (h *History) wrongReads() (all []Anomaly) {
 			continue
 		}
 		for key, versions := range keys[s.subject] {
-			all = append(all, h.wrongReadsOfKey(reads, key, versions)...)
+			all = append(all, wrongReadsOfKey(reads, key, versions)...)
 		}
 	}
 	return all
 }
 
-// LongestShortGap is how long Nacos can take to get back the copy of an ephemeral instance: the nodes compare their copies every 5 s.
-//
-// Such a gap can begin at any time, so the end of a scenario can cut it off. It is a violation in any case, but it counts as lasting
-// only if the reader has not had the instance for longer than this. Otherwise the same gap would be a loss in some runs, by chance.
-const LongestShortGap = 10 * time.Second
-
 // wrongReadsOfKey examines one key in the reads of one actor.
-func (h *History) wrongReadsOfKey(reads []Entry, key string, written versions) []Anomaly {
+func wrongReadsOfKey(reads []Entry, key string, written versions) []Anomaly {
 	var found periods
-	var shownUntil time.Duration
 	seenBefore := false
 	failingSince := Never
 	for _, r := range reads {
@@ -248,14 +237,6 @@ func (h *History) wrongReadsOfKey(reads []Entry, key string, written versions) [
 		if value != Absent {
 			seenBefore = true
 		}
-		if symptom == "" && value != Absent {
-			shownUntil = r.End
-		}
-	}
-
-	if last := len(found) - 1; last >= 0 && found[last].isOpenGap() && h.End-shownUntil <= LongestShortGap {
-		found[last].Lasting = false
-		found[last].IsCutOff = true
 	}
 	return found
 }

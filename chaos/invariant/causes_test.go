@@ -162,7 +162,7 @@ func TestACauseHidesNoOtherViolation(t *testing.T) {
 			s.shows(0, 82, 82, "a")
 		}, invariant.HandoverGap, "missing"},
 		"an instance that does not come back": {"no-gaps", HTTPInstances, gapAfterPartition, func(s script) {
-			s.shows(0, 62, 72, Absent)
+			s.shows(0, 62, 63, Absent)
 		}, invariant.HandoverGap, "lost"},
 		"the owner loses the instance too": {"live-instances", HTTPInstances, copyGoneAfterPartition, func(s script) {
 			s.shows(2, 101, 101, Absent)
@@ -254,18 +254,21 @@ func TestAGapThatTheEndOfAScenarioCutsOffIsNoLoss(t *testing.T) {
 	const end = 200
 
 	for name, c := range map[string]struct {
-		kind                  Kind
-		lastRight, firstWrong int
-		code, cause           string
+		kind Kind
+		// Node 1 has the instance until lastRight, and lacks it from firstWrong. Node 0 has it until lastAtOther.
+		lastRight, firstWrong, lastAtOther int
+		code, cause                        string
 	}{
-		"a short gap":                        {GRPCInstances, 196, 197, "missing", "copy-expired"},
-		"a longer gap":                       {GRPCInstances, 188, 189, "lost", ""},
-		"a node that was not read for long":  {GRPCInstances, 100, 197, "lost", ""},
-		"durable data, which has no repairs": {PersistentInstances, 196, 197, "lost", ""},
+		"a short gap":                       {GRPCInstances, 196, 197, end, "missing", "copy-expired"},
+		"a longer gap":                      {GRPCInstances, 188, 189, end, "lost", ""},
+		"a node that was not read for long": {GRPCInstances, 100, 197, end, "lost", ""},
+		"no node has the instance":          {GRPCInstances, 196, 197, 196, "lost", ""},
+		"durable data":                      {PersistentInstances, 196, 197, end, "lost", ""},
 	} {
 		h := historyOf(t, c.kind, func(s script) {
 			s.set(1, "a")
-			s.shows(0, 2, end, "a")
+			s.shows(0, 2, c.lastAtOther, "a")
+			s.shows(0, c.lastAtOther+1, end, Absent)
 			s.shows(1, 2, c.lastRight, "a")
 			s.shows(1, c.firstWrong, end, Absent)
 		})

@@ -114,7 +114,7 @@ func (e examination) unfinished(late filter) *Result {
 
 	for _, a := range e.Anomalies {
 		last := a.Operations[len(a.Operations)-1]
-		isOverdue := (a.Lasting || a.IsCutOff) && last.Outcome == history.OK && last.Start > last.Since+e.Replication
+		isOverdue := a.Lasting && last.Outcome == history.OK && last.Start > last.Since+e.Replication
 		if !isOverdue || !e.concerns(last.Entry) || !late(e, a) {
 			continue
 		}

@@ -240,7 +240,7 @@ var conditions = map[string]struct {
 	"a silent client": {
 		holds: hasCause("dead-instances", "silent-client-stays"),
 		given: []edit{fault(cluster.HalfOpen), faultOn(0), readOf(history.GRPCInstances), symptom(history.NotRemoved), lasting},
-		still: []edit{writeAt(10), both(written(history.Absent), writeFails), both(written(history.Absent), writeAt(10))},
+		still: []edit{writeAt(10), both(written(history.Absent), writeAt(10))},
 		not: []edit{
 			writeAt(11), written(history.Absent), faultOn(1), fault(cluster.Reset), readOf(history.HTTPInstances), symptom(history.Missing),
 		},

@@ -78,7 +78,7 @@ func wayOf(a history.Anomaly) string {
 
 func lengthOf(a history.Anomaly) string {
 	switch {
-	case a.Lasting:
+	case a.Stays():
 		return reports.ToTheEnd
 	case len(a.Operations) == 1:
 		return reports.OneRead
@@ -217,11 +217,11 @@ func (e examination) hadSilentConnection(f history.Fault, a history.Anomaly) boo
 	wasConnected := false
 	for _, w := range e.Writes {
 		if w.Key == a.Key && w.Name == a.First().Name && w.Start <= f.Start+f.Injected {
-			isUnderWay := w.End >= f.Start || w.Outcome != history.OK // such a deregistration may not have arrived
+			isUnderWay := w.End >= f.Start // such a deregistration may not have arrived
 			wasConnected = f.Has(w.Node) && (w.Value != history.Absent || isUnderWay)
 		}
 	}
-	return f.Kind == cluster.HalfOpen && wasConnected
+	return f.Kind == cluster.HalfOpen && a.First().Kind == history.GRPCInstances && wasConnected
 }
 
 func hasAnyItem(read history.Entry) bool {
