@@ -1,7 +1,6 @@
 package reports
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -20,7 +19,7 @@ func (r *Run) checksOf(group []Sighting, checks []CheckResult, all []Sighting) (
 		c.Reason, c.Evidence = proofOf(own, c, hasOtherProblems)
 		if hasOtherProblems {
 			c.Expectation.NewSymptoms = ""
-			c.Expectation.Decided = r.decidedByCopies(group, c.ID)
+			c.Expectation.Decided = r.ownCounts(group, c)
 		}
 
 		if serverError := first.Violation.ServerError; serverError != "" {
@@ -66,22 +65,32 @@ func proofOf(own []Sighting, c CheckResult, hasOtherProblems bool) (reason strin
 	return withFirstLine(example, withFirstLine(shown[0].Violation.Example, reason)), c.Evidence
 }
 
-// decidedByCopies says how often the copies of a problem have shown it, or returns "". The counts of a check with several problems
-// can be those of any of them.
-func (r *Run) decidedByCopies(group []Sighting, check string) string {
-	suspect := slices.IndexFunc(r.Suspects, func(s Suspect) bool { return s.Check == check && s.Decision.Fails() })
-	copies := slices.IndexFunc(r.Copies, func(c CopiedFinding) bool {
-		isOriginal := func(s Sighting) bool { return s.Scenario == c.Scenario && s.Violation.Recipe == c.Recipe }
-		return c.New.Shown > 0 && c.Title == titleOf(group) && slices.ContainsFunc(group, isOriginal)
+// ownCounts says how often the repetitions have shown one of several problems of a check.
+//
+// Copies replace the counts of a check of the read-back, so those can belong to any of its problems. A problem that no copy has
+// shown then gets none.
+func (r *Run) ownCounts(group []Sighting, c CheckResult) string {
+	hasItems := slices.ContainsFunc(group, func(s Sighting) bool { return s.Check == c.ID && len(s.Violation.Items) > 0 })
+	shown := lists.Filter(r.Copies, func(copies CopiedFinding) bool { return copies.New.Shown > 0 })
+	at := slices.IndexFunc(r.Suspects, func(s Suspect) bool { return s.Check == c.ID && s.Decision.Fails() })
+	if !hasItems || len(shown) == 0 || at < 0 {
+		return c.Expectation.Decided
+	}
+
+	own := slices.IndexFunc(shown, func(copies CopiedFinding) bool {
+		isOriginal := func(s Sighting) bool { return s.Scenario == copies.Scenario && s.Violation.Recipe == copies.Recipe }
+		return copies.Title == titleOf(group) && slices.ContainsFunc(group, isOriginal)
 	})
-	if suspect < 0 || copies < 0 {
+	if own < 0 {
 		return ""
 	}
 
-	own := r.Suspects[suspect]
-	own.New = r.Copies[copies].New
-	own.Old = cmp.Or(r.Copies[copies].Old, Frequency{Of: 1})
-	return own.Evidence()
+	suspect := r.Suspects[at]
+	suspect.New = shown[own].New
+	if suspect.Control == "" { // only an old build gets copies
+		suspect.Old = shown[own].Old
+	}
+	return suspect.Evidence()
 }
 
 // examplesBeside returns the sentences about the other violations of a check, with those of known failures.
