@@ -72,8 +72,11 @@ func proofOf(own []Sighting, c CheckResult, hasOtherProblems bool) (reason strin
 func (r *Run) ownCounts(group []Sighting, c CheckResult) string {
 	hasItems := slices.ContainsFunc(group, func(s Sighting) bool { return s.Check == c.ID && len(s.Violation.Items) > 0 })
 	shown := lists.Filter(r.Copies, func(copies CopiedFinding) bool { return copies.New.Shown > 0 })
-	at := slices.IndexFunc(r.Suspects, func(s Suspect) bool { return s.Check == c.ID && s.Decision.Fails() })
-	if !hasItems || len(shown) == 0 || at < 0 {
+	at := slices.IndexFunc(r.Suspects, func(s Suspect) bool {
+		hasCountsOfCopies := slices.ContainsFunc(shown, func(copies CopiedFinding) bool { return copies.New == s.New })
+		return s.Check == c.ID && s.Decision.Fails() && hasCountsOfCopies
+	})
+	if !hasItems || at < 0 {
 		return c.Expectation.Decided
 	}
 

@@ -16,7 +16,13 @@ const LongestShortGap = 10 * time.Second
 //
 // A short gap can begin at any time, so the end of a scenario can cut it off. It must then count as the same symptom as in other
 // runs, and not as a loss. That holds only if the node has listed the instance shortly before the end, and another node still does.
+//
+// An upgrade has no such gaps, because the known defects of the old release would then excuse a loss of the new build.
 func (h *History) markCutOffGaps() {
+	if h.IsUpgrade {
+		return
+	}
+
 	lastReads := lists.Filter(h.Reads, func(r Entry) bool { return r.Client == "" && r.End >= h.End-LongestShortGap })
 
 	for i, a := range h.Anomalies {

@@ -259,6 +259,7 @@ func TestAGapThatTheEndOfAScenarioCutsOffIsNoLoss(t *testing.T) {
 		lastRight, firstWrong, lastAtOther int
 		code, cause                        string
 	}{
+		"after an upgrade":                  {GRPCInstances, 196, 197, end, "lost", ""},
 		"a short gap":                       {GRPCInstances, 196, 197, end, "missing", "copy-expired"},
 		"a longer gap":                      {GRPCInstances, 188, 189, end, "lost", ""},
 		"a node that was not read for long": {GRPCInstances, 100, 197, end, "lost", ""},
@@ -267,6 +268,9 @@ func TestAGapThatTheEndOfAScenarioCutsOffIsNoLoss(t *testing.T) {
 	} {
 		h := historyOf(t, c.kind, func(s script) {
 			s.set(1, "a")
+			if name == "after an upgrade" {
+				s.fault(cluster.Upgrade, 10, 20, "upgraded", 2)
+			}
 			s.shows(0, 2, c.lastAtOther, "a")
 			s.shows(0, c.lastAtOther+1, end, Absent)
 			s.shows(1, 2, c.lastRight, "a")
