@@ -114,11 +114,7 @@ func (r *runner) runOnCluster(ctx context.Context, name string) error {
 	stopMeasuring() // the start of servers keeps any machine busy
 	stopMeasuring = r.measureLateness()
 
-	needsVerdict := !isUpgrade(r.scenario) && (r.Finished != nil || r.Supply != nil)
-	if needsVerdict {
-		r.rec.KeepEvents()
-	}
-
+	r.rec.KeepEvents()
 	r.began = time.Now()
 	r.findCrashes()
 	err = r.run(ctx)
@@ -129,6 +125,7 @@ func (r *runner) runOnCluster(ctx context.Context, name string) error {
 		r.rec.Fact(history.EventCrash, sentence)
 	}
 
+	needsVerdict := !isUpgrade(r.scenario) && (r.Finished != nil || r.Supply != nil)
 	if needsVerdict && err == nil && ctx.Err() == nil {
 		isSound = r.finish()
 	}

@@ -140,6 +140,9 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 	}
 	defer r.workload.Close()
 
+	// A short gap can begin at any time. If the scenario ended in it, it would look like a loss.
+	defer r.workload.EndReads(ctx, r.hasRecentViolation, 2*invariant.LongestShortGap)
+
 	finishSnapshots := r.prepareSnapshots(ctx)
 	defer finishSnapshots()
 	workload.Sleep(ctx, baseline)
@@ -155,6 +158,11 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 		r.workload.FindLostConfigs(ctx)
 	}
 	return nil
+}
+
+func (r *runner) hasRecentViolation() bool {
+	h, err := history.Decode(r.rec.Events()) // the verdict reports an error
+	return err == nil && invariant.LimitsOf(r.line()).HasRecentViolation(h)
 }
 
 // endsCluster decides whether the cluster ends with this scenario. The run has started that cluster.

@@ -18,6 +18,7 @@ import (
 // of both. Package upgrade/watch implements it. It builds on this package, so the caller passes it in.
 type Watcher interface {
 	// Record takes the scenario through the steps of the upgrade, and records the state before it and after each step.
+	// The recorder keeps its events.
 	Record(ctx context.Context, scenario UpgradeScenario, upgrade Upgrade, rec *engine.Recorder) error
 	// Checks returns the checks that only an upgrade has.
 	Checks() []UpgradeCheck

@@ -26,8 +26,6 @@ type Anomaly struct {
 	Operations []Wrong
 	// Lasting reports that the symptom was still there in the last operation.
 	Lasting bool
-	// IsCutOff marks a lasting gap that may be a short one. See markCutOffGaps.
-	IsCutOff bool
 	// Until is when the next operation without the symptom began, or when the last one ended.
 	Until time.Duration
 
@@ -49,9 +47,6 @@ type Wrong struct {
 
 // First returns the first operation with the symptom.
 func (a Anomaly) First() Wrong { return a.Operations[0] }
-
-// Stays reports whether the symptom was there at the end, and is no gap that the end may have cut off.
-func (a Anomaly) Stays() bool { return a.Lasting && !a.IsCutOff }
 
 // Seen returns the periods in which the symptom was seen. A period ends when the node stops answering.
 func (a Anomaly) Seen() (seen []Period) {

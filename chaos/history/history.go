@@ -163,7 +163,6 @@ func Decode(events []reports.Event) (*History, error) {
 		h.Writes[i].Done = h.findDone(w)
 	}
 	h.Anomalies = slices.Concat(h.wrongReads(), failures(h.Reads), failures(h.Writes))
-	h.markCutOffGaps()
 	slices.SortStableFunc(h.Anomalies, func(a, b Anomaly) int {
 		return cmp.Or(
 			cmp.Compare(a.First().Start, b.First().Start),

@@ -40,9 +40,6 @@ const (
 	APIs                Kind = "apis"     // those that are open
 )
 
-// EphemeralKinds are the instances that clients keep alive at the right nodes.
-var EphemeralKinds = []Kind{HTTPInstances, GRPCInstances, SDKInstances}
-
 // LockExpiry is the time for which clients ask to hold a lock.
 const LockExpiry = 10 * time.Second
 

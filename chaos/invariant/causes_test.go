@@ -249,38 +249,3 @@ func TestAShortGapLongAfterTheStartOfAFaultIsSevere(t *testing.T) {
 		t.Errorf("expected a severe failure, found %+v", result)
 	}
 }
-
-func TestAGapThatTheEndOfAScenarioCutsOffIsNoLoss(t *testing.T) {
-	const end = 200
-
-	for name, c := range map[string]struct {
-		kind Kind
-		// Node 1 has the instance until lastRight, and lacks it from firstWrong. Node 0 has it until lastAtOther.
-		lastRight, firstWrong, lastAtOther int
-		code, cause                        string
-	}{
-		"after an upgrade":                  {GRPCInstances, 196, 197, end, "lost", ""},
-		"a short gap":                       {GRPCInstances, 196, 197, end, "missing", "copy-expired"},
-		"a longer gap":                      {GRPCInstances, 188, 189, end, "lost", ""},
-		"a node that was not read for long": {GRPCInstances, 100, 197, end, "lost", ""},
-		"no node has the instance":          {GRPCInstances, 196, 197, 196, "lost", ""},
-		"durable data":                      {PersistentInstances, 196, 197, end, "lost", ""},
-	} {
-		h := historyOf(t, c.kind, func(s script) {
-			s.set(1, "a")
-			if name == "after an upgrade" {
-				s.fault(cluster.Upgrade, 10, 20, "upgraded", 2)
-			}
-			s.shows(0, 2, c.lastAtOther, "a")
-			s.shows(0, c.lastAtOther+1, end, Absent)
-			s.shows(1, 2, c.lastRight, "a")
-			s.shows(1, c.firstWrong, end, Absent)
-		})
-
-		check := map[Kind]string{GRPCInstances: "live-instances", PersistentInstances: "persistent-instances"}[c.kind]
-		result := named(check).Check(h, invariant.LimitsOf("2.2"))
-		if result.Verdict != reports.Fail || result.Symptoms[0].Code != c.code || result.Symptoms[0].Cause != c.cause {
-			t.Errorf("%s: expected a failure with the code %s and the cause %q, found %+v", name, c.code, c.cause, result)
-		}
-	}
-}

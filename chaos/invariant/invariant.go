@@ -72,7 +72,7 @@ func (i Invariant) Expected(l Limits) string {
 }
 
 var (
-	ephemeral = history.EphemeralKinds
+	ephemeral = []history.Kind{history.HTTPInstances, history.GRPCInstances, history.SDKInstances}
 	ofClients = slices.Concat(ephemeral, only(history.PersistentInstances), only(history.Configurations))
 )
 

@@ -120,6 +120,22 @@ func (l Limits) Exceeded(h *history.History, a history.Anomaly) (history.Wrong, 
 	return history.Wrong{}, false
 }
 
+// LongestShortGap is how long a node of Nacos can take to get back its copy of an ephemeral instance. The nodes compare their copies
+// every 5 s.
+const LongestShortGap = 10 * time.Second
+
+// HasRecentViolation reports whether the reads of a history end with a violation that may still turn out to be a short one.
+func (l Limits) HasRecentViolation(h *history.History) bool {
+	return slices.ContainsFunc(h.Anomalies, func(a history.Anomaly) bool {
+		if !a.Lasting || a.First().IsWrite() || a.First().Start+LongestShortGap < h.End {
+			return false
+		}
+
+		_, isExceeded := l.Exceeded(h, a)
+		return isExceeded
+	})
+}
+
 // mayWaitForRowLock reports whether an operation writes to the database during a pause that has interrupted a write of the same item.
 // The paused node keeps its connection to the database, and so the lock of that row. No other node can end that transaction.
 func mayWaitForRowLock(h *history.History, o history.Entry) bool {

@@ -43,7 +43,7 @@ known:
 | writes | the item gets these operations in this order; a\|b stands for either | any |
 
 for-good is to-the-end, although the run has registered another instance in the service of the item, which renews its cache.
-Except in an upgrade, a gap of an ephemeral instance counts as a-while if the node has listed the instance in the last 10 s of the scenario, and another node still does.
+If a read goes wrong in the last 10 s of a scenario, the clients run for up to 20 s more, to see whether that lasts.
 
 ## Words
 

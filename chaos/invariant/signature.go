@@ -113,7 +113,7 @@ const AtCopyExpiry = "at-copy-expiry"
 // minutes after the last renewal, and gets it back when the nodes next compare their copies.
 func isAtCopyExpiry(age, length time.Duration) bool {
 	const copyLifetime = 3 * time.Minute
-	return age >= copyLifetime && length <= history.LongestShortGap
+	return age >= copyLifetime && length <= LongestShortGap
 }
 
 // timesOfWrite returns the words of Signature.Written.

@@ -78,7 +78,7 @@ func wayOf(a history.Anomaly) string {
 
 func lengthOf(a history.Anomaly) string {
 	switch {
-	case a.Stays():
+	case a.Lasting:
 		return reports.ToTheEnd
 	case len(a.Operations) == 1:
 		return reports.OneRead
@@ -214,6 +214,10 @@ func (e examination) hasForgottenService(f history.Fault, read history.Entry) bo
 
 // hadSilentConnection reports whether a fault has made the connection of a live instance fall silent.
 func (e examination) hadSilentConnection(f history.Fault, a history.Anomaly) bool {
+	if f.Kind != cluster.HalfOpen || a.First().Kind != history.GRPCInstances {
+		return false
+	}
+
 	wasConnected := false
 	for _, w := range e.Writes {
 		if w.Key == a.Key && w.Name == a.First().Name && w.Start <= f.Start+f.Injected {
@@ -221,7 +225,7 @@ func (e examination) hadSilentConnection(f history.Fault, a history.Anomaly) boo
 			wasConnected = f.Has(w.Node) && (w.Value != history.Absent || isUnderWay)
 		}
 	}
-	return f.Kind == cluster.HalfOpen && a.First().Kind == history.GRPCInstances && wasConnected
+	return wasConnected
 }
 
 func hasAnyItem(read history.Entry) bool {

@@ -37,7 +37,7 @@ func (t tally) add(e examination, s reports.Symptom, a history.Anomaly, proof hi
 		t[s] = &seen{items: map[item]bool{}}
 	}
 
-	t[s].items[itemOf(a)] = t[s].items[itemOf(a)] || a.Stays()
+	t[s].items[itemOf(a)] = t[s].items[itemOf(a)] || a.Lasting
 	addViolation(&t[s].details, reports.Violation{
 		Signature: x.signature, Example: e.describe(a, proof).Reason, Seq: proof.Answer.Seq, ServerError: e.serverError(x.signature),
 	})
@@ -123,7 +123,7 @@ func (s Set) total(code string) int {
 }
 
 func codeOf(a history.Anomaly) string {
-	if a.Stays() && a.Symptom == history.Missing {
+	if a.Lasting && a.Symptom == history.Missing {
 		return Lost
 	}
 	return string(a.Symptom)

@@ -198,10 +198,27 @@ func (w *Workload) Resume() {
 	}
 }
 
-// Close stops the clients and removes their data. What it cannot remove stays in the undo log of the first node.
-func (w *Workload) Close() {
+// EndReads ends the recording of reads as soon as needsMore returns false, or after a limit. No read is recorded while needsMore
+// runs, so its last call has seen them all.
+func (w *Workload) EndReads(ctx context.Context, needsMore func() bool, limit time.Duration) {
+	deadline := time.Now().Add(limit)
+
+	w.stopRecordingReads()
+	for ctx.Err() == nil && time.Now().Before(deadline) && needsMore() {
+		w.closing.Store(false)
+		Sleep(ctx, min(w.durablePeriod(), time.Until(deadline)))
+		w.stopRecordingReads()
+	}
+}
+
+func (w *Workload) stopRecordingReads() {
 	w.closing.Store(true)
 	time.Sleep(time.Millisecond) // at the same time as the last reads, the deregistrations would excuse instances that are lost
+}
+
+// Close stops the clients and removes their data. What it cannot remove stays in the undo log of the first node.
+func (w *Workload) Close() {
+	w.stopRecordingReads()
 	w.stop()
 	w.adding.Wait()
 	w.running.Wait()

@@ -48,7 +48,6 @@ func (w Watcher) Record(ctx context.Context, scenario chaos.UpgradeScenario, upg
 	}
 	o := options{Upgrade: upgrade, Watcher: w}
 
-	rec.KeepEvents()
 	observer, before := Observe(ctx, o, scenario.ShowProgress)
 	start := Start{State: before, To: o.To, ReadOnly: o.ReadOnly, Unwritten: o.Unwritten}
 	if o.IsRehearsal {
