@@ -458,6 +458,27 @@ func TestANodeThatRestartsAloneHidesAConfigurationOnlyIfItHasLoadedItsCache(t *t
 	}
 }
 
+func TestAnotherKindOfConfigurationProvesALoadOnlyWithoutASnapshot(t *testing.T) {
+	for name, c := range map[string]struct {
+		otherAt  time.Duration
+		edit     edit
+		isHidden bool
+	}{
+		"written before the fault":    {6, both(), true},
+		"written during the fault":    {15, both(), false},
+		"a start from a snapshot":     {6, snapshotAt(2, 5, "nacos_config"), false},
+		"a snapshot from the leader":  {6, snapshotAt(0, 15, "nacos_config"), false},
+		"an erased node":              {6, fault(cluster.Erase), false},
+		"missing in the database too": {6, notStoredAt(2, "key"), false},
+	} {
+		e, a := exampleWithOtherWrite(c.otherAt, map[string]string{"other": "b"}, c.edit)
+		e.Writes[1].Name = "added configurations"
+		e.Reads[0].Name = "added configurations"
+
+		NewWithT(t).Expect(isHiddenAfterStart(e, a)).To(Equal(c.isHidden), name)
+	}
+}
+
 func TestAnErasedNodeHidesAConfigurationIfItHasOldAndNewData(t *testing.T) {
 	e, a := exampleWithOtherWrite(15, map[string]string{"other": "b", "old": "c"}, fault(cluster.Erase))
 	e.Writes = append(e.Writes, entry(reports.KindRequest, 1, history.Operation{Key: "old", Value: "c"}))

@@ -168,7 +168,13 @@ func (e examination) lacksOnlySomeConfigurations(f history.Fault, a history.Anom
 	if len(e.nodesShowing(*read.Write)) != e.Nodes-1 || e.showsSinceStart(f, read.Node, *read.Write) {
 		return false
 	}
-	return e.servesEarlierWrites(f, read.Node, func(w history.Entry) bool { return w.Subject == read.Subject })
+
+	// A node without a snapshot replays all writes, so each configuration can be the one that it hides. After a snapshot, the others
+	// prove less: a node that has not loaded its cache still serves those that it has replayed.
+	replaysAll := f.Kind != cluster.Erase && !e.RestartsAfterSnapshot(f, read.Node) && !e.MissesSnapshot(f, read.Node)
+	return e.servesEarlierWrites(f, read.Node, func(w history.Entry) bool {
+		return w.Subject == read.Subject || (replaysAll && w.Kind == history.Configurations && w.End < f.Start)
+	})
 }
 
 // servesEarlierWrites reports whether a node that a fault has ended shows some of the chosen writes from before its start.
