@@ -434,6 +434,28 @@ func TestAnEarlierReportNamesAnOverloadOnlyInItsReason(t *testing.T) {
 	}
 }
 
+func TestOnlyARecentViolationOfAReadNeedsFurtherReads(t *testing.T) {
+	stale := symptom(history.Stale)
+
+	for name, c := range map[string]struct {
+		edit     edit
+		isRecent bool
+	}{
+		"a gap of 10 s":                    {readAt(90), true},
+		"an older gap":                     {readAt(89), false},
+		"a gap that has ended":             {both(readAt(95), temporary), false},
+		"a gap of a new instance":          {both(readAt(95), writeAt(90)), true},
+		"an old value that has come back":  {both(readAt(95), stale), true},
+		"a write that is still on its way": {both(readAt(95), writeAt(90), stale), false},
+		"a write":                          {both(readAt(95), asWrite), false},
+	} {
+		e, _ := exampleWith(lasting, c.edit)
+		e.End = 100 * time.Second
+
+		NewWithT(t).Expect(e.HasRecentViolation(e.History)).To(Equal(c.isRecent), name)
+	}
+}
+
 func TestANodeThatRestartsAloneHidesAConfigurationOnlyIfItHasLoadedItsCache(t *testing.T) {
 	for name, c := range map[string]struct {
 		edit     edit
@@ -470,6 +492,8 @@ func TestAnotherKindOfConfigurationProvesALoadOnlyWithoutASnapshot(t *testing.T)
 		"a snapshot from the leader":  {6, snapshotAt(0, 15, "nacos_config"), false},
 		"an erased node":              {6, fault(cluster.Erase), false},
 		"missing in the database too": {6, notStoredAt(2, "key"), false},
+		"a restart in an upgrade":     {6, inUpgrade, false},
+		"missing in a database read":  {6, func(x *example) { x.read.FromDatabase = true }, false},
 	} {
 		e, a := exampleWithOtherWrite(c.otherAt, map[string]string{"other": "b"}, c.edit)
 		e.Writes[1].Name = "added configurations"
@@ -477,6 +501,13 @@ func TestAnotherKindOfConfigurationProvesALoadOnlyWithoutASnapshot(t *testing.T)
 
 		NewWithT(t).Expect(isHiddenAfterStart(e, a)).To(Equal(c.isHidden), name)
 	}
+}
+
+func TestAReadFromTheDatabaseProvesNoLoadOfTheCache(t *testing.T) {
+	e, a := exampleWithOtherWrite(6, map[string]string{"other": "b"})
+	e.Reads[0].FromDatabase = true
+
+	NewWithT(t).Expect(isHiddenAfterStart(e, a)).To(BeFalse())
 }
 
 func TestAnErasedNodeHidesAConfigurationIfItHasOldAndNewData(t *testing.T) {

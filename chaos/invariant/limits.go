@@ -131,8 +131,9 @@ func (l Limits) HasRecentViolation(h *history.History) bool {
 			return false
 		}
 
+		isGap := a.Symptom == history.Missing || a.Symptom == history.NotHealthy // the strict invariants allow no gap at all
 		_, isExceeded := l.Exceeded(h, a)
-		return isExceeded
+		return isGap || isExceeded
 	})
 }
 

@@ -43,7 +43,7 @@ known:
 | writes | the item gets these operations in this order; a\|b stands for either | any |
 
 for-good is to-the-end, although the run has registered another instance in the service of the item, which renews its cache.
-If a read goes wrong in the last 10 s of a scenario, the clients run for up to 20 s more, to see whether that lasts.
+If an item that the clients keep reading goes missing in the last 10 s, the scenario runs for up to 20 s more. Only what is still missing then is to-the-end.
 
 ## Words
 

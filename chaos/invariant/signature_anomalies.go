@@ -162,7 +162,7 @@ func (e examination) nodesShowing(w history.Entry) (nodes []int) {
 func (e examination) lacksOnlySomeConfigurations(f history.Fault, a history.Anomaly) bool {
 	read := a.First()
 	lacksConfiguration := read.Kind == history.Configurations && read.Write != nil && wayOf(a) == reports.WrongMissing
-	if !lacksConfiguration || !restarts(f, read.Node) {
+	if !lacksConfiguration || read.FromDatabase || !restarts(f, read.Node) {
 		return false
 	}
 	if len(e.nodesShowing(*read.Write)) != e.Nodes-1 || e.showsSinceStart(f, read.Node, *read.Write) {
@@ -170,8 +170,9 @@ func (e examination) lacksOnlySomeConfigurations(f history.Fault, a history.Anom
 	}
 
 	// A node without a snapshot replays all writes, so each configuration can be the one that it hides. After a snapshot, the others
-	// prove less: a node that has not loaded its cache still serves those that it has replayed.
-	replaysAll := f.Kind != cluster.Erase && !e.RestartsAfterSnapshot(f, read.Node) && !e.MissesSnapshot(f, read.Node)
+	// prove less: a node that has not loaded its cache still serves those that it has replayed. The history of an upgrade does not
+	// have its snapshots.
+	replaysAll := !e.IsUpgrade && f.Kind != cluster.Erase && !e.RestartsAfterSnapshot(f, read.Node) && !e.MissesSnapshot(f, read.Node)
 	return e.servesEarlierWrites(f, read.Node, func(w history.Entry) bool {
 		return w.Subject == read.Subject || (replaysAll && w.Kind == history.Configurations && w.End < f.Start)
 	})
@@ -191,10 +192,10 @@ func (e examination) servesEarlierWrites(f history.Fault, node int, isChosen fun
 	})
 }
 
-// showsSinceStart reports whether a node has shown the value of a write after the fault that has ended the node.
+// showsSinceStart reports whether a node has served the value of a write from its cache after the fault that has ended the node.
 func (e examination) showsSinceStart(f history.Fault, node int, w history.Entry) bool {
 	return w.Value != history.Absent && slices.ContainsFunc(e.Reads, func(r history.Entry) bool {
-		return r.Subject == w.Subject && r.Node == node && r.Start >= f.Start+f.Undone && r.Items[w.Key] == w.Value
+		return r.Subject == w.Subject && r.Node == node && !r.FromDatabase && r.Start >= f.Start+f.Undone && r.Items[w.Key] == w.Value
 	})
 }
 

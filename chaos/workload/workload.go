@@ -103,7 +103,7 @@ type Workload struct {
 
 	running sync.WaitGroup
 	stop    context.CancelFunc
-	// closing is set when reads are no longer recorded.
+	// closing is set while polled reads are not recorded.
 	closing atomic.Bool
 	// steady is set while no instance may come or go.
 	steady atomic.Bool
@@ -198,8 +198,8 @@ func (w *Workload) Resume() {
 	}
 }
 
-// EndReads ends the recording of reads as soon as needsMore returns false, or after a limit. No read is recorded while needsMore
-// runs, so its last call has seen them all.
+// EndReads ends the recording of polled reads as soon as needsMore returns false, or after a limit. None of them is recorded while
+// needsMore runs, so its last call has seen them all.
 func (w *Workload) EndReads(ctx context.Context, needsMore func() bool, limit time.Duration) {
 	deadline := time.Now().Add(limit)
 
